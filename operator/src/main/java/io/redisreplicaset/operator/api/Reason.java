@@ -121,8 +121,8 @@ public enum Reason {
     RESTORE_TEST_STARTED("RestoreTestStarted", Severity.NORMAL, "A restore test has started."),
     RESTORE_TEST_PASSED("RestoreTestPassed", Severity.NORMAL, "A test restored the data, and found it as recorded."),
     RESTORE_TEST_FAILED("RestoreTestFailed", Severity.WARNING, "A test could not restore the data, or it differs."),
-    RESTORE_TEST_INCONCLUSIVE(
-            "RestoreTestInconclusive",
+    RESTORE_TEST_UNDECIDED(
+            "RestoreTestUndecided",
             Severity.WARNING,
             "A restore test ended without showing anything about the backup."),
     SOURCE_LINKED("SourceLinked", Severity.NORMAL, "The set is syncing or replicating from its source."),

@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 public final class TimeSyntax {
     /// The API server's message for a text that fails [#HAS_ZONE_REGEX].
     public static final String EXPECTED = "a time with a zone, such as 2026-12-29T10:41:07Z, 2026-12-29 11:41:07"
-        + " +01:00 or 2026-12-29 11:41 Europe/Berlin. An abbreviation with several meanings, such as CST or IST, is no"
-        + " zone";
+            + " +01:00 or 2026-12-29 11:41 Europe/Berlin. An abbreviation with several meanings, such as CST or IST,"
+            + " is no zone";
 
     static final int MAX_CHARS = 128;
 

@@ -1,6 +1,5 @@
 package io.redisreplicaset.operator.archiver;
 
-import io.redisreplicaset.operator.archive.IdlePace;
 import io.redisreplicaset.operator.archive.Lineage;
 import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.transfer.AgeKeys;

@@ -1,6 +1,5 @@
 /// The commands that write, verify, restore and remove a continuous archive. Like backups they run in separate pods, so
-/// neither
-/// the operator nor a data node has the bucket's credentials. See `docs/development/archive.md`.
+/// neither the operator nor a data node has the bucket's credentials. See `docs/development/archive.md`.
 ///
 /// ```
 ///   master ══ stream ══► StreamCopier ─► SegmentWriter ─► Spool ─► SegmentUploader ─► log/, flushes/

@@ -114,7 +114,7 @@ public record RestoreTestHealth(TestedSet set, Optional<Schedule> schedule, Rest
         return switch (result) {
             case PASSED -> Reason.RESTORE_TEST_PASSED;
             case FAILED -> Reason.RESTORE_TEST_FAILED;
-            case INCONCLUSIVE -> Reason.RESTORE_TEST_INCONCLUSIVE;
+            case INCONCLUSIVE -> Reason.RESTORE_TEST_UNDECIDED;
         };
     }
 }

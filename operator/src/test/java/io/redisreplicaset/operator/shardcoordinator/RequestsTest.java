@@ -32,6 +32,7 @@ final class RequestsTest {
     private static final String RESTART = RestartRequest.ANNOTATION;
     private static final String SWITCHOVER = IntentReader.SWITCHOVER_TO;
     private static final String FENCED = MaintenanceIntentReader.FENCED_NODES;
+    private static final String RESTORE_TEST = PREFIX + "restore-test";
     private static final Duration A_WHILE = Duration.ofSeconds(40);
 
     private final FakeShardedSet set = FakeShardedSet.running(3);
@@ -41,7 +42,18 @@ final class RequestsTest {
                 .matcher(new CommittedFile("docs/annotations.md").text())
                 .results()
                 .map(row -> PREFIX + row.group(1))
+                .filter(key -> !key.equals(RESTORE_TEST))
                 .distinct();
+    }
+
+    /// All shards must restore one point, so the sharded set runs that test itself.
+    @Test
+    void a_restore_test_reaches_no_shard_and_is_not_refused() {
+        set.annotate(RESTORE_TEST, "x");
+        set.run(A_WHILE);
+
+        assertThat(shardsWith(RESTORE_TEST)).isEmpty();
+        assertThat(refusals()).isEmpty();
     }
 
     @ParameterizedTest
