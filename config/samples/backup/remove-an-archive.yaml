@@ -1,5 +1,6 @@
 # Shows what removing the archive of a deleted set would delete, with the IAM role of with-an-iam-role.yaml.
-# Read the Job's log. Then delete the Job, add --yes, and apply this file again.
+# Read the Job's log. Then delete the Job, add --yes, and apply this file again. Within an hour of the set's deletion,
+# also add --set-is-deleted. docs/backup-stores.md has the options for other stores.
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -29,7 +30,7 @@ spec:
             - --pod-identity
             - --path=shop/wishlists/archive-0f0f0f0f
           env:
-            - {name: RRS_JAVA_OPTS, value: -Xmx96m}
+            - {name: JDK_JAVA_OPTIONS, value: -Xmx96m}
           resources:
             requests: {cpu: 100m, memory: 256Mi}
             limits: {memory: 256Mi}

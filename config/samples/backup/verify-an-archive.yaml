@@ -1,5 +1,5 @@
 # Checks every file of the archives of the set `shop/carts`, in a store on a PVC. The report is in the Job's log.
-# With a ReadWriteOnce PVC, add the nodeName of the set's archiver pod.
+# With a ReadWriteOnce PVC, add the nodeName of the set's archiver pod. docs/backup-stores.md has the options for other stores.
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -21,7 +21,7 @@ spec:
           # For an encrypted archive, mount the Secret with the private key and add --identity=<its directory>.
           args: [archive, verify, --folder=/store, --path=shop/carts]
           env:
-            - {name: RRS_JAVA_OPTS, value: -Xmx96m}
+            - {name: JDK_JAVA_OPTIONS, value: -Xmx96m}
           resources:
             requests: {cpu: 100m, memory: 256Mi}
             limits: {memory: 256Mi}

@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
         name = "remove",
         description = "Deletes the archive of a deleted set. Without --yes it only shows what it would delete.")
 final class RemoveCommand extends ArchiveSubcommand {
-    /// Several times [IdlePace#MAX_PERIOD], the longest that an archiver with a master writes no file.
+    /// Several times `IdlePace.MAX_PERIOD`, the longest that an archiver with a master writes no file.
     private static final Duration MIN_SILENCE = Duration.ofHours(1);
 
     @Option(names = "--yes", description = "Deletes the files.")
@@ -43,9 +43,13 @@ final class RemoveCommand extends ArchiveSubcommand {
         Instant written = Instant.ofEpochMilli(survey.lastMillis());
         Instant silentFrom = written.plus(MIN_SILENCE);
         if (!isSetDeleted && Instant.now().isBefore(silentFrom)) {
-            throw new IOException(archive.path() + " may still be in use: it has a file of " + written
+            String inUse = archive.path() + " may still be in use: it has a file of " + written
                     + ". Delete its set or turn off its archiving. Then wait until " + silentFrom
-                    + ", or pass --set-is-deleted");
+                    + ", or pass --set-is-deleted";
+            if (isConfirmed) {
+                throw new IOException(inUse);
+            }
+            print("Warning: " + inUse);
         }
         print("Archive " + archive.path() + " has " + survey.files() + " files of " + survey.bytes() + " bytes"
                 + (survey.lastMillis() > 0 ? ", the last of " + written : "") + ".");

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.redisreplicaset.operator.api.BackupChoice;
 import io.redisreplicaset.operator.api.BackupPolicy;
 import io.redisreplicaset.operator.api.BackupStore;
+import io.redisreplicaset.operator.api.EncryptionSpec;
 import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
 import io.redisreplicaset.operator.api.ShardSpec;
 import java.io.Console;
@@ -143,6 +144,11 @@ final class RestoreCommand extends PluginCommand {
         Optional<BackupStore> store =
                 isInPlace && !skipsBackup ? Optional.of(wayBackStore(target, point)) : Optional.empty();
         plan(target, restore.wayBackPlan(store.isPresent())).forEach(this::print);
+        List<String> recipients = EncryptionSpec.keys(target.subject().backupPolicy());
+        if (store.isPresent() && !recipients.isEmpty()) {
+            print("The set's backups are encrypted for " + String.join(" or ", recipients)
+                    + ". To go back, the Secret of --decryption-secret must have that private key");
+        }
         Optional<String> partialFlush = pattern == null ? Optional.empty() : partialFlush(target, point);
         partialFlush.ifPresent(flush -> warn("Warning: " + flush + ", but the keys of all databases and shards are"
                 + " copied. Outside the flush, matching keys that were deleted since then come back"

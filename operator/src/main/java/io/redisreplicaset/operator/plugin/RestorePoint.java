@@ -40,10 +40,14 @@ record RestorePoint(BootstrapSpec bootstrap, String path, String description) {
 
     /// Returns the point with the Secret that decrypts it.
     ///
-    /// @param recipients the public keys that the data is known to be encrypted for
+    /// @param recipients those of the backup, or those of the archive's new files
     RestorePoint decryptedWith(Optional<String> secret, List<String> recipients) throws PluginException {
         if (secret.isEmpty() && !recipients.isEmpty()) {
-            throw new PluginException(description + " is encrypted for " + String.join(" or ", recipients)
+            String keys = String.join(" or ", recipients);
+            throw new PluginException((bootstrap.fromArchive() == null
+                            ? description + " is encrypted for " + keys
+                            : "the archive is now encrypted for " + keys
+                                    + ", and an earlier time needs the key of that time")
                     + ". Name a Secret with the private key: --decryption-secret NAME");
         }
         return new RestorePoint(bootstrap.with(secret.map(DecryptionSpec::new).orElse(null)), path, description);

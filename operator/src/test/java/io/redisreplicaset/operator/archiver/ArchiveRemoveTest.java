@@ -106,6 +106,7 @@ final class ArchiveRemoveTest {
         create(PATH + "/shard-3/flushes/" + Instant.now().plus(fromNow).toEpochMilli() + "-" + "a".repeat(40)
                 + "-1-FLUSHALL");
 
+        assertThat(remove(PATH, 0)).contains("may still be in use", "Nothing was deleted");
         assertThat(remove(PATH, 1, "--yes")).contains("may still be in use");
         assertThat(files(store)).hasSize(104);
 

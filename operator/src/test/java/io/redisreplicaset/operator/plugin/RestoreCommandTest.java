@@ -9,9 +9,11 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.redisreplicaset.operator.api.ArchiveChoice;
 import io.redisreplicaset.operator.api.BackupChoice;
 import io.redisreplicaset.operator.api.BackupStore;
 import io.redisreplicaset.operator.api.BootstrapSpec;
+import io.redisreplicaset.operator.api.DecryptionSpec;
 import io.redisreplicaset.operator.api.IngressSpec;
 import io.redisreplicaset.operator.api.OriginKind;
 import io.redisreplicaset.operator.api.OriginStatus;
@@ -313,5 +315,21 @@ final class RestoreCommandTest {
     private static ArchivePoints points() {
         RedisReplicaSetStatus status = YAML.unmarshal(ARCHIVE, RedisReplicaSetStatus.class);
         return new ArchivePoints(STORE, Objects.requireNonNull(status.archive()), status, null);
+    }
+
+    @Test
+    void encrypted_data_needs_a_secret_which_changes_neither_the_data_nor_its_request() throws PluginException {
+        RestorePoint backup = new RestorePoint(BACKUP, "a.rdb", "the backup nightly");
+        RestorePoint archive =
+                new RestorePoint(new BootstrapSpec(null, new ArchiveChoice(STORE, "a", null)), "a", "the archive");
+        List<String> recipients = List.of("age1new");
+
+        assertThatThrownBy(() -> backup.decryptedWith(Optional.empty(), recipients))
+                .hasMessageContainingAll("the backup nightly is encrypted for age1new", "--decryption-secret");
+        assertThatThrownBy(() -> archive.decryptedWith(Optional.empty(), recipients))
+                .hasMessageContaining("now encrypted for age1new, and an earlier time needs the key of that time");
+        RestorePoint keyed = backup.decryptedWith(Optional.of("age"), recipients);
+        assertThat(keyed.bootstrap().decryption()).isEqualTo(new DecryptionSpec("age"));
+        assertThat(keyed.identity()).isEqualTo(backup.identity());
     }
 }
