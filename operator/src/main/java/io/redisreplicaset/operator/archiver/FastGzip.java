@@ -9,7 +9,7 @@ import java.util.zip.GZIPOutputStream;
 /// prove to be compressed or encrypted already.
 final class FastGzip extends GZIPOutputStream {
     private static final int BUFFER_BYTES = 64 * 1024;
-    private static final long SAMPLE_BYTES = 1 << 20;
+    private static final long SAMPLE_BYTES = 256 * 1024;
     private static final double MAX_USEFUL_RATIO = 0.9;
 
     FastGzip(OutputStream out) throws IOException {

@@ -3,6 +3,7 @@ package io.redisreplicaset.operator.archiver;
 import io.redisreplicaset.operator.archive.Flush;
 import io.redisreplicaset.operator.archive.Segment;
 import io.redisreplicaset.operator.text.Digests;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -56,7 +57,9 @@ record SegmentUploader(ArchivedStream stream, Semaphore heapKibibytes) {
     private String pack(Path from, Path to) throws IOException {
         MessageDigest digest = Digests.create("SHA-256");
         try (InputStream in = Files.newInputStream(from);
-                OutputStream stored = new DigestOutputStream(Files.newOutputStream(to), digest);
+                // The cipher writes in pieces of 8 KiB.
+                OutputStream stored = new BufferedOutputStream(
+                        new DigestOutputStream(Files.newOutputStream(to), digest), BUFFER_BYTES);
                 OutputStream out = new FastGzip(stream.directory().keys().encrypt(stored))) {
             copy(in, out);
         } catch (IOException failed) {
