@@ -48,8 +48,8 @@ final class StoreOptions {
             names = "--keys",
             paramLabel = "FOLDER",
             description = "A directory with the files AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY; may have"
-                + " AWS_SESSION_TOKEN, ca.crt, PROXY_USERNAME and PROXY_PASSWORD. For Azure, it has AZURE_STORAGE_KEY,"
-                + " AZURE_STORAGE_SAS_TOKEN or AZURE_STORAGE_CONNECTION_STRING.")
+                    + " AWS_SESSION_TOKEN, ca.crt, PROXY_USERNAME and PROXY_PASSWORD. For Azure, it has AZURE_STORAGE_KEY,"
+                    + " AZURE_STORAGE_SAS_TOKEN or AZURE_STORAGE_CONNECTION_STRING.")
     private @Nullable Path keys;
 
     @Option(
