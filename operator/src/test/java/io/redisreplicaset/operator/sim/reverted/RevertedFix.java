@@ -172,9 +172,9 @@ record RevertedFix(String fault, Simulation simulation, String symptom, List<Sou
                     "was shown, but cannot be restored|no window that reaches the present",
                     new SourceEdit(
                             "operator.transfer.SortedStore",
-                            "CheckedListing listing = new CheckedListing(directory, visitor);",
-                            "if (true) { bucket.list(directory, visitor); return; }"
-                                    + " CheckedListing listing = new CheckedListing(directory, visitor);")),
+                            "CheckedListing listing = new CheckedListing(prefix, visitor);",
+                            "if (true) { bucket.list(prefix, visitor); return; }"
+                                    + " CheckedListing listing = new CheckedListing(prefix, visitor);")),
             new RevertedFix(
                     "a window is shown although one of its segments is truncated",
                     SETS,
