@@ -2,7 +2,7 @@ package io.redisreplicaset.operator.api;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/// What a restore test restores.
+/// The backup or the point that a restore test restores.
 public enum RestoreTestSource {
     /// The newest completed backup in the set's store.
     @JsonProperty("Backup")

@@ -35,7 +35,7 @@ public final class CutTimeline {
         return List.copyOf(stretches);
     }
 
-    /// What remains once the cuts before a time are deleted.
+    /// The timeline after the cuts before a time are deleted.
     public CutTimeline since(long millis) {
         return of(stretches.stream()
                 .filter(stretch -> stretch.last.millis() >= millis)

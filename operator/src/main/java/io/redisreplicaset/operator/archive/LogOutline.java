@@ -33,14 +33,14 @@ public record LogOutline(List<Stretch> stretches) {
                 .distinct();
     }
 
-    /// What remains once the segments before this one are deleted.
+    /// The outline after the segments before this one are deleted.
     public LogOutline since(Segment oldest) {
         return new LogOutline(from(oldest.number()).stretches.stream()
                 .map(stretch -> stretch.has(oldest) ? new Stretch(oldest, stretch.last()) : stretch)
                 .toList());
     }
 
-    /// What remains once the stretches before a number are deleted.
+    /// The outline after the stretches before a number are deleted.
     public LogOutline from(long number) {
         return new LogOutline(stretches.stream()
                 .filter(stretch -> stretch.last().number() >= number)

@@ -42,7 +42,7 @@ final class StreamRetention {
         this.bases = new BaseDirectory(stream);
     }
 
-    /// What one round deletes.
+    /// The files that one round deletes.
     ///
     /// @param keptBases the usable ones that it has listed and keeps
     /// @param segmentFiles the paths of the expired segments, including those of interrupted writes
@@ -64,7 +64,7 @@ final class StreamRetention {
                             .map(last -> last.segment().number() + 1));
         }
 
-        /// What the stream has after the round.
+        /// The stream's outline after the round.
         StreamOutline apply(StreamOutline before) {
             Set<Base> bases = new HashSet<>(before.bases());
             expiredBases.forEach(files -> bases.remove(files.base()));

@@ -138,14 +138,17 @@ final class TransferContainer {
         };
     }
 
-    /// The Secret is optional: if it is missing, the container fails with a message instead of staying pending.
     private static Optional<Volume> secretVolume(@Nullable String name) {
-        return Optional.ofNullable(name)
-                .map(secret -> NodePods.secretWithAllKeys(STORE_VOLUME, secret)
-                        .edit()
-                        .editSecret()
-                        .withOptional(true)
-                        .endSecret()
-                        .build());
+        return Optional.ofNullable(name).map(secret -> optionalSecret(STORE_VOLUME, secret));
+    }
+
+    /// If the Secret is missing, the container fails with a message instead of staying pending.
+    static Volume optionalSecret(String volume, String secret) {
+        return NodePods.secretWithAllKeys(volume, secret)
+                .edit()
+                .editSecret()
+                .withOptional(true)
+                .endSecret()
+                .build();
     }
 }

@@ -33,12 +33,6 @@ final class TransferKeys {
                 .addToArgs("--identity=" + DIRECTORY + keys.secretName())
                 .addToEnv(FAST_CIPHER)
                 .addToVolumeMounts(NodeContainer.mount(VOLUME, DIRECTORY + keys.secretName(), true)));
-        // Optional, so that the container reports a missing Secret, and so that it can be deleted after a restore.
-        return decryption.map(keys -> NodePods.secretWithAllKeys(VOLUME, keys.secretName())
-                .edit()
-                .editSecret()
-                .withOptional(true)
-                .endSecret()
-                .build());
+        return decryption.map(keys -> TransferContainer.optionalSecret(VOLUME, keys.secretName()));
     }
 }

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 
-/// What the operator has last seen of the running test.
+/// The operator's last observation of the running test.
 public sealed interface Observation {
     /// Nothing yet, or a master is still hashing its keys.
     record Pending() implements Observation {}

@@ -14,7 +14,7 @@ import java.util.Set;
 ///
 /// A member loads expired keys and fields too, and a digest reads no clock. The age of the data thus changes nothing.
 public final class LoadAudit {
-    /// What the loaded data was compared with.
+    /// The recorded values that the loaded data was compared with.
     public enum Check {
         /// The numbers of keys that the RDB announces.
         KEY_COUNT("KeyCount"),

@@ -50,7 +50,7 @@ public final class RestoreTestReconciler<S extends HasMetadata & BackupSubject> 
     /// @param monitor empty until this operator has observed it
     public record Member(RedisReplicaSet resource, Optional<Monitor> monitor) {}
 
-    /// What a poll is for.
+    /// The step of a test that a poll belongs to.
     ///
     /// @param id of the running test; empty if there is none, so that no Job should exist
     /// @param shards those whose Jobs should exist
