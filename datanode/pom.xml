@@ -59,6 +59,10 @@
       <artifactId>hash4j</artifactId>
       <version>${hash4j.version}</version>
     </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-core</artifactId>
+    </dependency>
 
     <dependency>
       <groupId>redis.clients</groupId>
