@@ -7,6 +7,7 @@ import io.redisreplicaset.datanode.login.InternalLogin;
 import io.redisreplicaset.datanode.login.LoginChallenge;
 import io.redisreplicaset.datanode.resp.Request;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// A connected client and its protocol state. Main thread only.
@@ -46,6 +47,7 @@ public final class Client {
     private boolean wasAuthenticated;
     private @Nullable LoginChallenge challenge;
     private @Nullable InternalLogin internalLogin;
+    private @Nullable SourceServer foreignSource;
     private ReplyMode replyMode = ReplyMode.ON;
     private @Nullable Transaction transaction;
     private final OvertakenWrite overtaken = new OvertakenWrite();
@@ -131,6 +133,16 @@ public final class Client {
 
     public boolean isUpstream() {
         return kind == Kind.UPSTREAM;
+    }
+
+    /// The external server whose commands this upstream client applies in an import; empty for any other client, and
+    /// if that server is one of our own data nodes.
+    public Optional<SourceServer> foreignSource() {
+        return Optional.ofNullable(foreignSource);
+    }
+
+    public void importsFrom(SourceServer source) {
+        foreignSource = source.product() == SourceServer.Product.OWN ? null : source;
     }
 
     /// Whether this upstream client applies the keys of a slot migration. Unlike a replica's upstream, it has its
