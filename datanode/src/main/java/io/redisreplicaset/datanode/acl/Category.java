@@ -25,7 +25,9 @@ public enum Category {
     DANGEROUS,
     CONNECTION,
     TRANSACTION,
-    SCRIPTING;
+    SCRIPTING,
+    BLOOM,
+    JSON;
 
     private final String word = name().toLowerCase(Locale.ROOT);
 

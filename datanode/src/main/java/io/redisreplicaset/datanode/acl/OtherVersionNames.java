@@ -9,7 +9,7 @@ import java.util.Set;
 /// `-flushal` does not leave the command allowed.
 final class OtherVersionNames {
     private static final Set<String> NAMES = Set.of("""
-            @array @bloom @cms @cuckoo @json @search @tdigest @timeseries @topk
+            @array @cms @cuckoo @search @tdigest @timeseries @topk
             host: post stralgo
             arcount ardel ardelrange arget argetrange argrep arinfo arinsert arlastitems arlen armget armset arnext
             arop arring arscan arseek arset

@@ -5,10 +5,12 @@ import io.redisreplicaset.datanode.memory.LittleEndian;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.text.Ascii;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +28,7 @@ public final class CommandTable {
 
     private final Map<String, Command> byName = new LinkedHashMap<>();
     private final Map<String, Command> renamed = new HashMap<>();
+    private final List<DataType> dataTypes = new ArrayList<>();
     private @Nullable Command[] slots = new @Nullable Command[256];
 
     /// The name of the command in each hash table slot, after any `rename-command`.
@@ -46,6 +49,23 @@ public final class CommandTable {
             place(command.spec().name(), command);
         }
         return this;
+    }
+
+    /// Adds the commands of a data type, and marks them as its own.
+    public CommandTable add(DataType type) {
+        CommandTable ofType = new CommandTable();
+        type.register(ofType);
+        for (Command command : ofType.byName.values()) {
+            command.spec().belongTo(type);
+            add(command);
+        }
+        dataTypes.add(type);
+        return this;
+    }
+
+    /// The data types whose commands were added, which clients see as modules.
+    public List<DataType> dataTypes() {
+        return List.copyOf(dataTypes);
     }
 
     /// Applies `rename-command`. Clients can no longer use the old name, but commands replicated from the master

@@ -16,6 +16,7 @@ import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.text.FloatText;
 import io.redisreplicaset.datanode.value.CollectionValue;
+import io.redisreplicaset.datanode.value.ExtendedValue;
 import io.redisreplicaset.datanode.value.HashValue;
 import io.redisreplicaset.datanode.value.ListValue;
 import io.redisreplicaset.datanode.value.SetValue;
@@ -363,6 +364,11 @@ public final class Invocation {
     /// The key's stream value; null if the key is null. Throws WRONGTYPE for other types.
     public @Nullable StreamValue stream(@Nullable StoredKey key) {
         return key == null ? null : compound(key, StreamValue.class);
+    }
+
+    /// The key's value of an extended type, such as JSON; null if the key is null. Throws WRONGTYPE for other types.
+    public <T extends ExtendedValue> @Nullable T extended(@Nullable StoredKey key, Class<T> type) {
+        return key == null ? null : compound(key, type);
     }
 
     private <T extends CollectionValue> T compound(StoredKey key, Class<T> type) {

@@ -5,6 +5,9 @@ import io.redisreplicaset.datanode.text.FloatText;
 import io.redisreplicaset.datanode.value.ElementIterator;
 import io.redisreplicaset.datanode.value.HashValue;
 import io.redisreplicaset.datanode.value.StreamEntries;
+import io.redisreplicaset.datanode.value.extended.FieldBytes;
+import io.redisreplicaset.datanode.value.extended.FieldSink;
+import io.redisreplicaset.datanode.value.extended.FieldSource;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -12,7 +15,7 @@ import java.util.HexFormat;
 import java.util.function.Consumer;
 
 /// DEBUG DIGEST: a hash of the data set that is independent of key order. It matches Redis 7.4 bit for bit, so
-/// that this server can be compared with Redis.
+/// that this server can be compared with Redis. The exception is an extended value, whose content Redis ignores.
 ///
 /// Each key's name, type and value are hashed, and the results are XORed. Only the presence of a TTL counts, not its
 /// value.
@@ -96,6 +99,11 @@ public final class DatasetDigest {
                 mixOrdered(into, intBytes(6));
                 mixEntries(into, key.stream().entries());
             }
+            case EXTENDED -> {
+                mixOrdered(into, intBytes(5));
+                mixOrdered(into, Ascii.bytes(key.typeName()));
+                mixFields(into, key.extendedFields());
+            }
         }
         if (key.hasExpiry()) {
             combine(into, HAS_EXPIRY);
@@ -111,6 +119,14 @@ public final class DatasetDigest {
                 mixOrdered(into, value);
             });
         }
+    }
+
+    private void mixFields(byte[] into, FieldSource fields) {
+        FieldSink out = new FieldBytes(sha1::update);
+        while (!fields.writeNext(out, CHUNK_BYTES)) {
+            // Each call hashes one chunk.
+        }
+        mixOrdered(into, sha1.digest());
     }
 
     private static void forEach(StoredKey key, Consumer<ElementIterator> visitor) {

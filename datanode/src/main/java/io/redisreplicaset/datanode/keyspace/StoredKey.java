@@ -5,10 +5,14 @@ import io.redisreplicaset.datanode.slots.HashSlot;
 import io.redisreplicaset.datanode.structure.KeyHash;
 import io.redisreplicaset.datanode.value.ElementIterator;
 import io.redisreplicaset.datanode.value.Encoding;
+import io.redisreplicaset.datanode.value.ExtendedType;
+import io.redisreplicaset.datanode.value.ExtendedTypes;
 import io.redisreplicaset.datanode.value.HashValue;
 import io.redisreplicaset.datanode.value.ListNodeIterator;
 import io.redisreplicaset.datanode.value.StoredBytes;
 import io.redisreplicaset.datanode.value.StreamReader;
+import io.redisreplicaset.datanode.value.extended.CommandSource;
+import io.redisreplicaset.datanode.value.extended.FieldSource;
 
 /// A view of a key, its TTL and its value in off-heap memory, either live or in a snapshot.
 ///
@@ -148,11 +152,16 @@ public final class StoredKey {
         return Encoding.of((int) header & KeyRecord.ENCODING);
     }
 
+    /// The name that TYPE returns.
+    public String typeName() {
+        return isExtended() ? extendedType().name() : encoding().type();
+    }
+
     /// The value as a string.
     public StoredString string() {
         return switch (encoding()) {
             case INT, EMBSTR, RAW -> string;
-            default -> throw new IllegalStateException("a " + encoding().type() + " is not a string");
+            default -> throw new IllegalStateException("a " + typeName() + " is not a string");
         };
     }
 
@@ -189,6 +198,26 @@ public final class StoredKey {
     /// The value of a key that holds a stream.
     public StreamReader stream() {
         return new StreamReader(data, root());
+    }
+
+    /// Whether the value is of an [ExtendedType], such as JSON.
+    public boolean isExtended() {
+        return (header & KeyRecord.ENCODING) == Encoding.EXTENDED.code();
+    }
+
+    /// The type of a key that [is extended][#isExtended].
+    public ExtendedType extendedType() {
+        return ExtendedTypes.ofValue(data, root());
+    }
+
+    /// The RDB fields of a key that [is extended][#isExtended].
+    public FieldSource extendedFields() {
+        return extendedType().fields(data, root());
+    }
+
+    /// The commands that rebuild a key that [is extended][#isExtended], without its TTL.
+    public CommandSource extendedCommands() {
+        return extendedType().commands(data, root(), bytes());
     }
 
     long valueAt() {

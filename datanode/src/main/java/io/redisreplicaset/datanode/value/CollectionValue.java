@@ -5,12 +5,13 @@ import io.redisreplicaset.datanode.memory.MemoryRefusedException;
 import io.redisreplicaset.datanode.structure.Listpack;
 import java.util.function.Consumer;
 
-/// A Redis list, set, hash, sorted set or stream. The object is a short-lived view of off-heap data, which a command
-/// creates to access a key.
+/// A Redis list, set, hash, sorted set or stream, or a value of an [ExtendedType]. The object is a short-lived view of
+/// off-heap data, which a command creates to access a key.
 ///
 /// Small collections use a compact encoding such as a listpack. They convert to a hash table or tree as they grow.
 /// Only lists convert back. When the value moves in memory, the [Holder] callback updates the key's pointer to it.
-public abstract sealed class CollectionValue permits HashValue, ListValue, SetValue, SortedSetValue, StreamValue {
+public abstract sealed class CollectionValue
+        permits ExtendedValue, HashValue, ListValue, SetValue, SortedSetValue, StreamValue {
     /// Notified when a value changes its encoding or moves in off-heap memory, so that its keyspace entry can be
     /// updated.
     @FunctionalInterface
@@ -28,7 +29,7 @@ public abstract sealed class CollectionValue permits HashValue, ListValue, SetVa
 
     /// The number of hash buckets or tree leaves to defragment or free per incremental step. A step takes about 10
     /// microseconds.
-    static final int STEP_SIZE = 32;
+    protected static final int STEP_SIZE = 32;
 
     final ValueParts parts;
     final Memory memory;
@@ -52,6 +53,7 @@ public abstract sealed class CollectionValue permits HashValue, ListValue, SetVa
             case SHORT_HASH, HASH, SHORT_EXPIRING_HASH, EXPIRING_HASH -> new HashValue(parts, encoding, root, holder);
             case SHORT_SORTED_SET, SORTED_SET -> new SortedSetValue(parts, encoding, root, holder);
             case STREAM -> new StreamValue(parts, encoding, root, holder);
+            case EXTENDED -> ExtendedTypes.ofValue(parts.memory(), root).open(parts, root, holder);
             case INT, EMBSTR, RAW -> throw new IllegalArgumentException("a string has no elements");
         };
     }
@@ -62,7 +64,7 @@ public abstract sealed class CollectionValue permits HashValue, ListValue, SetVa
             case SET, HASH -> root;
             case EXPIRING_HASH -> ExpiringFields.of(memory, root);
             case SORTED_SET -> SortedSetValue.tableOf(memory, root);
-            case INT, EMBSTR, RAW, SHORT_LIST, LIST, STREAM -> 0;
+            case INT, EMBSTR, RAW, SHORT_LIST, LIST, STREAM, EXTENDED -> 0;
             case NUMBER_SET, SHORT_SET, SHORT_HASH, SHORT_EXPIRING_HASH, SHORT_SORTED_SET -> 0;
         };
     }
@@ -108,7 +110,7 @@ public abstract sealed class CollectionValue permits HashValue, ListValue, SetVa
     ///
     /// @param fill must [reserve][Memory#reserveForElement] memory before each insert, so that the value stays
     ///     consistent enough to be freed
-    static <V extends CollectionValue> V fillOrDiscard(V value, Consumer<V> fill) {
+    protected static <V extends CollectionValue> V fillOrDiscard(V value, Consumer<V> fill) {
         try {
             fill.accept(value);
             return value;

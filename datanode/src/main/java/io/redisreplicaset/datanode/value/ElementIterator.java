@@ -29,6 +29,7 @@ public abstract class ElementIterator {
             case EXPIRING_HASH -> Records.ofExpiringHash(data, root);
             case SORTED_SET -> Records.ofTree(data, SortedSetValue.treeOf(data, root));
             case STREAM -> throw new IllegalArgumentException("a stream has entries: see StreamReader");
+            case EXTENDED -> throw new IllegalArgumentException("an extended value has fields: see ExtendedType");
             case INT, EMBSTR, RAW -> throw new IllegalArgumentException("a string has no elements");
         };
     }

@@ -24,7 +24,9 @@ public enum Encoding {
     /// A listpack hash with field TTLs.
     SHORT_EXPIRING_HASH(13, "hash", "listpackex"),
     /// A large hash with field TTLs.
-    EXPIRING_HASH(14, "hash", "hashtable");
+    EXPIRING_HASH(14, "hash", "hashtable"),
+    /// A value of any [ExtendedType], which has its own name for TYPE. This takes the last of the 16 codes.
+    EXTENDED(15, "module", "raw");
 
     /// Redis embeds strings up to this length in their object; here it only decides what OBJECT ENCODING says.
     private static final int MAX_EMBEDDED_BYTES = 44;
@@ -67,7 +69,7 @@ public enum Encoding {
         return this == SHORT_EXPIRING_HASH || this == EXPIRING_HASH;
     }
 
-    /// The name that TYPE returns.
+    /// The name that TYPE returns, except for [#EXTENDED].
     public String type() {
         return type;
     }

@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.command.family;
 import io.redisreplicaset.datanode.acl.KnownCommand;
 import io.redisreplicaset.datanode.acl.KnownCommands;
 import io.redisreplicaset.datanode.command.CommandTable;
+import io.redisreplicaset.datanode.command.DataType;
 import io.redisreplicaset.datanode.command.family.acl.AclCommands;
 import io.redisreplicaset.datanode.command.family.admin.AdminCommands;
 import io.redisreplicaset.datanode.command.family.bits.BitCommands;
@@ -24,6 +25,7 @@ import io.redisreplicaset.datanode.command.family.strings.StringCommands;
 import io.redisreplicaset.datanode.command.family.transactions.TransactionCommands;
 import io.redisreplicaset.datanode.command.spec.CommandFlag;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
+import io.redisreplicaset.datanode.value.ExtendedTypes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +58,7 @@ public final class AllCommands {
         StreamCommands.register(table);
         StringCommands.register(table);
         TransactionCommands.register(table);
+        ExtendedTypes.all().forEach(type -> table.add((DataType) type));
         return table;
     }
 

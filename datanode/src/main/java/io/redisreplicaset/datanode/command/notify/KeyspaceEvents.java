@@ -20,6 +20,7 @@ public final class KeyspaceEvents {
     public static final int HASH = bit('h');
     public static final int SORTED_SET = bit('z');
     public static final int STREAM = bit('t');
+    public static final int MODULE = bit('d');
     public static final int EXPIRED = bit('x');
     public static final int EVICTED = bit('e');
     public static final int KEY_MISS = bit('m');

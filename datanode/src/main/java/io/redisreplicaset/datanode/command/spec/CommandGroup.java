@@ -25,7 +25,9 @@ public enum CommandGroup {
     PUBSUB(null),
     SERVER(null),
     CLUSTER(null),
-    SENTINEL(null);
+    SENTINEL(null),
+    /// The commands of a `DataType`, which declare their own category.
+    MODULE(null);
 
     private final @Nullable Category category;
 

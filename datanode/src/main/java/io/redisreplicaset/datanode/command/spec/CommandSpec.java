@@ -6,6 +6,7 @@ import io.redisreplicaset.datanode.command.stats.CommandStats;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.script.ScriptFlag;
 import io.redisreplicaset.datanode.text.Ascii;
+import io.redisreplicaset.datanode.value.ExtendedType;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -31,6 +32,7 @@ public final class CommandSpec {
     private final Map<String, CommandSpec> subcommands = new LinkedHashMap<>();
     private final CommandStats stats;
     private final Map<Integer, CommandSpec> declared = new HashMap<>();
+    private @Nullable ExtendedType extendedType;
 
     /// Command metadata that is rarely needed to run a request, such as documentation and ACL categories.
     ///
@@ -68,6 +70,7 @@ public final class CommandSpec {
         this.elementAt = other.elementAt;
         this.details = other.details;
         this.stats = other.stats;
+        this.extendedType = other.extendedType;
     }
 
     /// Returns a copy of this command's metadata with the flag [CommandFlag#MAY_REPLICATE] added.
@@ -231,6 +234,17 @@ public final class CommandSpec {
 
     public CommandGroup group() {
         return details.group();
+    }
+
+    /// The extended type that this command belongs to; null for a core command.
+    public @Nullable ExtendedType extendedType() {
+        return extendedType;
+    }
+
+    /// Called by the command table, when it adds the commands of a type.
+    public void belongTo(ExtendedType type) {
+        extendedType = type;
+        subcommands.values().forEach(subcommand -> subcommand.belongTo(type));
     }
 
     public CommandDocs docs() {

@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.engine.info;
 
 import io.redisreplicaset.datanode.command.CommandTable;
+import io.redisreplicaset.datanode.command.DataType;
 import io.redisreplicaset.datanode.command.client.Subscriptions.Kind;
 import io.redisreplicaset.datanode.command.notify.PubSub;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
@@ -126,6 +127,7 @@ public final class InfoReport {
                     MemoryInfoSection.add(lines, env.settings(), keyspace, writePath.aofBuffer(), memoryUse);
                 case "stats" -> stats(lines);
                 case "cpu" -> processor(lines);
+                case "modules" -> commands.dataTypes().forEach(type -> moduleLine(lines, type));
                 case "commandstats" -> forEachCommand(spec -> commandLine(lines, spec));
                 case "errorstats" ->
                     diagnostics
@@ -142,6 +144,13 @@ public final class InfoReport {
             sources.forEach(source -> source.describe(section, lines));
         }
         return text.toString();
+    }
+
+    private static void moduleLine(InfoLines lines, DataType type) {
+        lines.add(
+                "module",
+                "name=" + type.moduleName() + ",ver=" + type.moduleVersion()
+                        + ",api=1,filters=0,usedby=[],using=[],options=[]");
     }
 
     private static Set<String> chosen(List<String> requested) {

@@ -21,8 +21,10 @@ import io.redisreplicaset.datanode.persistence.rdb.RdbVisitor;
 import io.redisreplicaset.datanode.persistence.rdb.StreamBuilder;
 import io.redisreplicaset.datanode.script.FunctionLibraries;
 import io.redisreplicaset.datanode.value.CollectionValue;
+import io.redisreplicaset.datanode.value.ExtendedType;
 import io.redisreplicaset.datanode.value.StreamRestorer;
 import io.redisreplicaset.datanode.value.StreamValue;
+import io.redisreplicaset.datanode.value.ValueBuilder;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Objects;
@@ -70,6 +72,7 @@ final class RdbKeyspaceLoader implements RdbVisitor {
     private @Nullable ChunkedStringBuilder arriving;
     private @Nullable CollectionValue filling;
     private @Nullable CollectionBuilder builder;
+    private @Nullable ValueBuilder extendedBuilder;
 
     /// The key of the last stream; null if that stream was skipped.
     private byte @Nullable [] streamKey;
@@ -182,6 +185,11 @@ final class RdbKeyspaceLoader implements RdbVisitor {
         CollectionValue value = filling;
         if (value != null) {
             discardPending(value);
+        }
+        ValueBuilder extended = extendedBuilder;
+        if (extended != null) {
+            extendedBuilder = null;
+            extended.discard();
         }
     }
 
@@ -404,6 +412,19 @@ final class RdbKeyspaceLoader implements RdbVisitor {
     }
 
     @Override
+    public Fields extended(int index, RdbString key, ExtendedType type, int version, long expireAtMillis) {
+        if (skipIfExpired(index, key, expireAtMillis)) {
+            return Fields.DISCARD;
+        }
+        ValueBuilder value = type.builder(target.values(), version);
+        extendedBuilder = value;
+        return new Fields(value, () -> {
+            extendedBuilder = null;
+            insert(key, value.value(), expiry(expireAtMillis));
+        });
+    }
+
+    @Override
     public void idempotency(IdempotencyRecord record) {
         target.memory().reserveForElement(record.size());
         StoredKey key = streamKey == null ? null : database.find(streamKey);
@@ -413,8 +434,9 @@ final class RdbKeyspaceLoader implements RdbVisitor {
     }
 
     private void insert(RdbString key, CollectionValue value, long expireAt) throws RdbFormatException {
-        filling = null;
+        filling = value;
         insert();
+        filling = null;
         long before = database.size();
         database.put(key.array(), key.offset(), key.length(), value, expireAt);
         onInserted(key, before);

@@ -9,7 +9,9 @@ import io.redisreplicaset.datanode.text.FloatText;
 import io.redisreplicaset.datanode.value.ElementIterator;
 import io.redisreplicaset.datanode.value.HashValue;
 import io.redisreplicaset.datanode.value.StoredBytes;
+import io.redisreplicaset.datanode.value.extended.CommandSource;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -87,6 +89,7 @@ public final class CommandWriter implements KeyWriter {
                 elements("HSET", key, iterator -> List.of(iterator.storedElement(), iterator.storedValue()));
             case SHORT_EXPIRING_HASH, EXPIRING_HASH -> expiringFields(key.elements());
             case STREAM -> new StreamRebuild(name, key.stream(), out, pending, keepsDeletedPending)::writeNext;
+            case EXTENDED -> commands(key.extendedCommands());
         };
     }
 
@@ -130,6 +133,16 @@ public final class CommandWriter implements KeyWriter {
                 pending.add(List.of("HPEXPIREAT", name, fields.time(), "FIELDS", 1, field));
             }
             return true;
+        };
+    }
+
+    private BooleanSupplier commands(CommandSource source) {
+        return () -> {
+            byte[][] command = source.next();
+            if (command != null) {
+                pending.add(Arrays.asList(command));
+            }
+            return command != null;
         };
     }
 

@@ -5,12 +5,16 @@ import io.redisreplicaset.datanode.keyspace.KeyspaceReader;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.persistence.digest.Hasher.Sum;
 import io.redisreplicaset.datanode.persistence.rdb.KeyWriter;
+import io.redisreplicaset.datanode.text.Ascii;
 import io.redisreplicaset.datanode.value.ElementIterator;
 import io.redisreplicaset.datanode.value.GroupReader;
 import io.redisreplicaset.datanode.value.HashValue;
 import io.redisreplicaset.datanode.value.PendingEntry;
 import io.redisreplicaset.datanode.value.StreamEntries;
 import io.redisreplicaset.datanode.value.StreamReader;
+import io.redisreplicaset.datanode.value.extended.FieldBytes;
+import io.redisreplicaset.datanode.value.extended.FieldSink;
+import io.redisreplicaset.datanode.value.extended.FieldSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
@@ -26,10 +30,13 @@ public final class DigestWriter implements KeyWriter {
     /// Limits [#size] after a huge string, so that the job can add to it.
     private static final int MAX_SIZE = 1 << 30;
 
+    private static final int FIELD_STEP_BYTES = 16 * 1024;
+
     private static final byte[] NO_OUTPUT = new byte[0];
 
     private final Hasher ofKey = new Hasher();
     private final Hasher ofElement = new Hasher();
+    private final FieldSink fieldsOfKey = new FieldBytes(ofKey::addRaw);
     private final Sum data = new Sum();
     private final Sum expiries = new Sum();
 
@@ -40,6 +47,9 @@ public final class DigestWriter implements KeyWriter {
     private int database;
     private long keys;
     private long drainedBytes;
+
+    /// The work of steps that hashed nothing, such as measuring a value. It counts as hashed, so that the job pauses.
+    private long silentBytes;
 
     /// The result, once the job has completed.
     public Digest digest() {
@@ -93,6 +103,7 @@ public final class DigestWriter implements KeyWriter {
             case SHORT_HASH, HASH, SHORT_EXPIRING_HASH, EXPIRING_HASH ->
                 beginUnordered('h', key.elements(), this::addFieldValue);
             case STREAM -> beginStream(key.stream());
+            case EXTENDED -> beginExtended(key);
         }
     }
 
@@ -165,6 +176,20 @@ public final class DigestWriter implements KeyWriter {
         }));
     }
 
+    private void beginExtended(StoredKey key) {
+        ofKey.add('m');
+        ofKey.add(Ascii.bytes(key.typeName()));
+        FieldSource fields = key.extendedFields();
+        rest.add(() -> {
+            long before = hashedBytes();
+            boolean isComplete = fields.writeNext(fieldsOfKey, FIELD_STEP_BYTES);
+            if (!isComplete && hashedBytes() == before) {
+                silentBytes += FIELD_STEP_BYTES;
+            }
+            return !isComplete;
+        });
+    }
+
     private static BooleanSupplier whileTrue(BooleanSupplier hasElement, Runnable hashElement) {
         return () -> {
             boolean exists = hasElement.getAsBoolean();
@@ -220,6 +245,6 @@ public final class DigestWriter implements KeyWriter {
     }
 
     private long hashedBytes() {
-        return ofKey.hashedBytes() + ofElement.hashedBytes();
+        return ofKey.hashedBytes() + ofElement.hashedBytes() + silentBytes;
     }
 }

@@ -70,6 +70,17 @@ final class Hasher {
         }
     }
 
+    /// Adds bytes without their length.
+    void addRaw(byte[] bytes, int offset, int length) {
+        if (buffer.remaining() < length) {
+            flush();
+            sha256.update(bytes, offset, length);
+            hashedBytes += length;
+        } else {
+            buffer.put(bytes, offset, length);
+        }
+    }
+
     /// Adds the hash of the sequence to `sum`, and begins a new sequence.
     void finishInto(Sum sum) {
         flush();

@@ -2,6 +2,8 @@ package io.redisreplicaset.datanode.persistence.rdb;
 
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.persistence.rdb.RdbInput.Token;
+import io.redisreplicaset.datanode.value.ExtendedType;
+import io.redisreplicaset.datanode.value.ExtendedTypes;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
@@ -18,6 +20,9 @@ public final class DumpPayload {
 
     /// The size of a DUMP payload's footer: a 2-byte RDB version and an 8-byte checksum.
     static final int FOOTER_BYTES = VERSION_BYTES + Long.BYTES;
+
+    /// A module id follows the type and the first byte of a length.
+    private static final int MODULE_ID_AT = 2;
 
     /// The newest value encoding that Redis 7.0 can read.
     private static final RdbType NEWEST_TYPE = RdbType.STREAM_LISTPACKS_2;
@@ -129,7 +134,24 @@ public final class DumpPayload {
     /// @param hasFieldTtls whether the value is a hash with field TTLs, which rules out Redis 7.0 replicas
     public static boolean hasPortableEncoding(ByteBuffer payload, boolean hasFieldTtls) {
         RdbType type = typeOf(payload);
+        ExtendedType extended = extendedTypeOf(payload);
+        if (extended != null) {
+            return moduleIdOf(payload).version() == extended.rdbVersion();
+        }
         return type != null && (type.hasFieldTtls() ? hasFieldTtls : type.compareTo(NEWEST_TYPE) <= 0);
+    }
+
+    /// The extended type that a payload claims to hold; null for any other payload, even a damaged one.
+    public static @Nullable ExtendedType extendedTypeOf(ByteBuffer payload) {
+        // Every id of a type that this server has needs all 64 bits.
+        boolean hasId = payload.limit() >= MODULE_ID_AT + Long.BYTES + FOOTER_BYTES
+                && payload.get(0) == RdbType.MODULE.number()
+                && payload.get(1) == (byte) RdbOpcode.LENGTH_64_BITS;
+        return hasId ? ExtendedTypes.named(moduleIdOf(payload).name()) : null;
+    }
+
+    private static ModuleId moduleIdOf(ByteBuffer payload) {
+        return ModuleId.of(Long.reverseBytes((long) LONG.get(payload, MODULE_ID_AT)));
     }
 
     /// Rewrites the footer of a payload with a [portable encoding][#hasPortableEncoding], so that every replica
@@ -155,8 +177,7 @@ public final class DumpPayload {
         RdbType type = typeOf(payload);
         ValueDecoder decoder = type == null || isTooNew(type, version) ? null : ValueFormats.decoderOf(type, visitor);
         if (decoder == null) {
-            throw new RdbFormatException(
-                    0, "one of the " + ValueFormats.SUPPORTED_TYPES, RdbInput.hex(payload.get(0) & 0xff));
+            throw new RdbFormatException(0, ValueFormats.EXPECTED_TYPE, RdbInput.hex(payload.get(0) & 0xff));
         }
         decoder.key(0, new RdbString(), RdbVisitor.NEVER);
         Body body = new Body(payload.slice(1, end - 1), new RdbInput(maxElementBytes, visitor::reserveHeap));

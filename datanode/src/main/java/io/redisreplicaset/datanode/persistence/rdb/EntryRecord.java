@@ -86,14 +86,12 @@ final class EntryRecord implements RdbRecord {
             decoders.put(known, decoder);
         }
         decoder.key(database, key, expireAtMillis);
+        decoder.typeOffset = typeOffset;
         return decoder;
     }
 
     /// Returns the record that skips an unsupported value, if its end can be found and the visitor allows it.
     private RdbRecord skip(RdbType unsupported) throws RdbFormatException {
-        if (unsupported == RdbType.MODULE) {
-            return new ModuleRecord(name -> visitor.unsupported(refusal("a module value of '" + name + "'")));
-        }
         if (unsupported == RdbType.ARRAY) {
             visitor.unsupported(refusal("an array"));
             return new ArrayRecord();
@@ -102,10 +100,12 @@ final class EntryRecord implements RdbRecord {
     }
 
     private RdbFormatException refusal(String what) {
-        return new RdbFormatException(
-                typeOffset,
-                "a supported value type (" + ValueFormats.SUPPORTED_TYPES + ")",
-                describe(database, key) + ", " + what + " (type " + typeByte + ")");
+        return new RdbFormatException(typeOffset, ValueFormats.EXPECTED_TYPE, describe(database, key, what, typeByte));
+    }
+
+    /// Names a key and its value in a message.
+    static String describe(int database, RdbString key, String what, int typeByte) {
+        return describe(database, key) + ", " + what + " (type " + typeByte + ")";
     }
 
     /// Names a key in a message.

@@ -6,6 +6,7 @@ import static io.redisreplicaset.datanode.persistence.rdb.RdbOpcode.LENGTH_64_BI
 import static io.redisreplicaset.datanode.persistence.rdb.RdbOpcode.LENGTH_6_BITS;
 import static io.redisreplicaset.datanode.persistence.rdb.RdbOpcode.LENGTH_ENCODED;
 
+import io.redisreplicaset.datanode.value.extended.FieldSink;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -42,7 +43,7 @@ final class RdbInput {
     static final int LONG_BYTES = 32 * 1024;
 
     /// Bounded by the JVM's maximum array length.
-    private static final int MAX_STRING_BYTES = Integer.MAX_VALUE - 64;
+    private static final int MAX_STRING_BYTES = FieldSink.MAX_STRING_BYTES;
 
     /// The buffer that joins a string's chunks is reused up to this size. A larger one is released.
     private static final int KEPT_BYTES = 64 * 1024;

@@ -1,6 +1,9 @@
 package io.redisreplicaset.datanode.persistence.rdb;
 
+import io.redisreplicaset.datanode.value.ExtendedType;
 import io.redisreplicaset.datanode.value.StreamId;
+import io.redisreplicaset.datanode.value.extended.FieldSink;
+import io.redisreplicaset.datanode.value.extended.InvalidValueException;
 
 /// Receives the content of an RDB snapshot in file order. A visitor may throw to reject data that it cannot load.
 public interface RdbVisitor {
@@ -36,7 +39,8 @@ public interface RdbVisitor {
     /// Reports metadata that this server cannot keep. No key or element is lost with it.
     default void skipped(String what) {}
 
-    /// Reports a key of an unsupported type. The parser skips the key if this method returns.
+    /// Reports a key of an unsupported type, or an extended value that is invalid. The parser skips the key if this
+    /// method returns.
     default void unsupported(RdbFormatException refusal) throws RdbFormatException {
         throw refusal;
     }
@@ -157,6 +161,28 @@ public interface RdbVisitor {
         void end() throws RdbFormatException;
     }
 
+    /// Starts a key whose value is of an extended type. By default it is only validated.
+    ///
+    /// @param version the version of the type's RDB format
+    /// @throws InvalidValueException if that version is not supported
+    default Fields extended(int database, RdbString key, ExtendedType type, int version, long expireAtMillis) {
+        return new Fields(type.validator(version), () -> {});
+    }
+
+    /// Receives the fields of one extended value.
+    ///
+    /// @param onEnd called after `sink` has accepted all fields
+    record Fields(FieldSink sink, Completion onEnd) {
+        /// Discards the value.
+        public static final Fields DISCARD = new Fields(FieldSink.DISCARD, () -> {});
+    }
+
+    /// Called when a value is complete.
+    @FunctionalInterface
+    interface Completion {
+        void run() throws RdbFormatException;
+    }
+
     /// Receives the chunks of one long string in order.
     interface Parts {
         /// Discards the string.
@@ -176,7 +202,7 @@ public interface RdbVisitor {
 
     /// A visitor that stores no keys.
     interface SkippingKeys extends RdbVisitor {
-        /// Called at the start of each key.
+        /// Called for each key that is not [unsupported][#unsupported].
         default void onKey() {}
 
         @Override
@@ -200,6 +226,11 @@ public interface RdbVisitor {
         default Stream stream(int database, RdbString key, long expireAtMillis) {
             onKey();
             return Stream.DISCARD;
+        }
+
+        @Override
+        default Fields extended(int database, RdbString key, ExtendedType type, int version, long expireAtMillis) {
+            return new Fields(type.validator(version), this::onKey);
         }
     }
 }

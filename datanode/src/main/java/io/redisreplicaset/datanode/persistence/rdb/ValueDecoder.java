@@ -6,6 +6,9 @@ abstract class ValueDecoder implements RdbRecord {
     RdbString key = new RdbString();
     long expireAtMillis;
 
+    /// The position of the value's type byte in the snapshot, for error messages.
+    long typeOffset;
+
     /// Sets the key whose value is decoded next.
     ///
     /// @param key stays valid until the value is complete

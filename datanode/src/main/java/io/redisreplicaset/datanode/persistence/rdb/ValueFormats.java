@@ -1,12 +1,19 @@
 package io.redisreplicaset.datanode.persistence.rdb;
 
 import io.redisreplicaset.datanode.keyspace.StoredKey;
+import io.redisreplicaset.datanode.value.ExtendedType;
+import io.redisreplicaset.datanode.value.ExtendedTypes;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Maps each value type to its RDB encoder and decoder. A new type needs its own class and one line in each method.
+/// Maps each value type to its RDB encoder and decoder.
 final class ValueFormats {
     /// The supported types, for the error message about an unsupported one.
-    static final String SUPPORTED_TYPES = "strings, lists, sets, sorted sets, hashes and streams";
+    static final String EXPECTED_TYPE = Stream.concat(
+                    Stream.of("strings", "lists", "sets", "sorted sets", "hashes", "streams"),
+                    ExtendedTypes.all().stream().map(ExtendedType::displayName))
+            .collect(Collectors.joining(", ", "a supported value type (", ")"));
 
     private ValueFormats() {}
 
@@ -20,6 +27,7 @@ final class ValueFormats {
             case SHORT_HASH, HASH -> RdbType.HASH;
             case SHORT_EXPIRING_HASH, EXPIRING_HASH -> RdbType.HASH_WITH_EXPIRY;
             case STREAM -> RdbType.STREAM_LISTPACKS_2;
+            case EXTENDED -> RdbType.MODULE;
         };
     }
 
@@ -30,6 +38,7 @@ final class ValueFormats {
         return switch (key.encoding()) {
             case INT, EMBSTR, RAW -> StringFormat.write(key.string(), out);
             case STREAM -> StreamFormat.write(key.stream(), out);
+            case EXTENDED -> ExtendedWriter.write(key, out);
             case SHORT_EXPIRING_HASH, EXPIRING_HASH -> ExpiringHashFormat.write(key, out);
             case LIST ->
                 typeOf(key) == RdbType.LIST
@@ -66,6 +75,7 @@ final class ValueFormats {
             case LIST_QUICKLIST_2 -> new QuicklistFormat.Decoder(visitor, true);
             case STREAM_LISTPACKS, STREAM_LISTPACKS_2, STREAM_LISTPACKS_3, STREAM_LISTPACKS_4, STREAM_LISTPACKS_5 ->
                 new StreamDecoder(visitor, type);
+            case MODULE -> new ExtendedDecoder(visitor);
             default -> null;
         };
     }

@@ -7,6 +7,7 @@ import static io.redisreplicaset.datanode.command.spec.CommandFlag.STALE;
 
 import io.redisreplicaset.datanode.acl.Category;
 import io.redisreplicaset.datanode.command.CommandTable;
+import io.redisreplicaset.datanode.command.DataType;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.family.shared.HelpText;
 import io.redisreplicaset.datanode.command.spec.CommandFlag;
@@ -164,7 +165,11 @@ final class CommandCommands {
             throw ErrorReply.syntax();
         }
         return switch (Ascii.lowerCase(in.text(3))) {
-            case "module" -> spec -> false;
+            case "module" -> {
+                String module = in.text(4);
+                yield spec -> spec.extendedType() instanceof DataType type
+                        && type.moduleName().equalsIgnoreCase(module);
+            }
             case "aclcat" -> {
                 Category category = Category.named(in.text(4));
                 yield spec -> category != null && spec.categories().contains(category);

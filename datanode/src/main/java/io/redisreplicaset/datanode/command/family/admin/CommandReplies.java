@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.command.family.admin;
 
 import io.redisreplicaset.datanode.acl.Category;
+import io.redisreplicaset.datanode.command.DataType;
 import io.redisreplicaset.datanode.command.spec.Argument;
 import io.redisreplicaset.datanode.command.spec.CommandDocs;
 import io.redisreplicaset.datanode.command.spec.CommandFlag;
@@ -9,6 +10,7 @@ import io.redisreplicaset.datanode.resp.MapWriter;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Formats one command's entry in COMMAND INFO and COMMAND DOCS.
 final class CommandReplies {
@@ -20,11 +22,11 @@ final class CommandReplies {
         reply.array(10);
         reply.bulk(spec.name());
         reply.integer(spec.arity());
+        Stream<String> declared =
+                spec.flags().stream().filter(CommandFlag::isReported).map(CommandFlag::wireName);
         flags(
                 reply,
-                spec.flags().stream()
-                        .filter(CommandFlag::isReported)
-                        .map(CommandFlag::wireName)
+                Stream.concat(declared, spec.extendedType() == null ? Stream.empty() : Stream.of("module"))
                         .toList());
         CommandSpec.FixedKeys fixed = spec.fixedKeys();
         reply.integer(fixed.first());
@@ -60,6 +62,7 @@ final class CommandReplies {
         text(fields, "since", manual.since());
         text(fields, "group", spec.group().word());
         text(fields, "complexity", manual.complexity());
+        text(fields, "module", spec.extendedType() instanceof DataType type ? type.moduleName() : "");
         flags(fields, "doc_flags", flagsOf(manual));
         text(fields, "deprecated_since", manual.deprecatedSince());
         text(fields, "replaced_by", manual.replacedBy());

@@ -9,43 +9,44 @@ import static io.redisreplicaset.datanode.command.spec.CommandFlag.NO_ASYNC_LOAD
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.family.shared.HelpText;
+import io.redisreplicaset.datanode.command.family.shared.ModuleList;
 import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 
-/// MODULE: modules are not supported, but tools call MODULE LIST to detect a server's features.
+/// MODULE: no module can be loaded, but the built-in data types are listed under the names of Redis's modules.
 final class ModuleCommands {
     private ModuleCommands() {}
 
     static void register(CommandTable table) {
-        table.add(define(
-                        CommandGroup.SERVER, "module", -2, "4.0.0", "Module commands; this server cannot load modules.")
-                .sub(
-                        named("list", 2, "4.0.0", "Returns an empty list, because this server cannot load modules.")
-                                .help("")
-                                .complexity("O(N)")
-                                .hints("nondeterministic_output_order")
-                                .flags(ADMIN, NOSCRIPT),
-                        in -> in.reply().array(0))
-                .sub(
-                        named("load", -3, "4.0.0", "Not supported: this server cannot load modules.")
-                                .arguments("path [arg...]")
-                                .complexity("O(1)")
-                                .flags(ADMIN, NOSCRIPT, NO_ASYNC_LOADING),
-                        ModuleCommands::refuse)
-                .sub(
-                        named("loadex", -3, "7.0.0", "Not supported: this server cannot load modules.")
-                                .arguments("path [CONFIG=configs(name value)...!] [ARGS=args...]")
-                                .complexity("O(1)")
-                                .flags(ADMIN, NOSCRIPT, NO_ASYNC_LOADING),
-                        ModuleCommands::refuse)
-                .sub(
-                        named("unload", 3, "4.0.0", "Not supported: this server cannot load modules.")
-                                .arguments("name")
-                                .complexity("O(1)")
-                                .flags(ADMIN, NOSCRIPT, NO_ASYNC_LOADING),
-                        ModuleCommands::refuse)
-                .sub(HelpText.since("5.0.0"), HelpText.OF_SUBCOMMANDS)
-                .container());
+        table.add(
+                define(CommandGroup.SERVER, "module", -2, "4.0.0", "Module commands; this server cannot load modules.")
+                        .sub(
+                                named("list", 2, "4.0.0", "Lists the Redis modules whose data types are built in.")
+                                        .help("")
+                                        .complexity("O(N)")
+                                        .hints("nondeterministic_output_order")
+                                        .flags(ADMIN, NOSCRIPT),
+                                in -> ModuleList.write(in.reply(), in.commands().dataTypes()))
+                        .sub(
+                                named("load", -3, "4.0.0", "Not supported: this server cannot load modules.")
+                                        .arguments("path [arg...]")
+                                        .complexity("O(1)")
+                                        .flags(ADMIN, NOSCRIPT, NO_ASYNC_LOADING),
+                                ModuleCommands::refuse)
+                        .sub(
+                                named("loadex", -3, "7.0.0", "Not supported: this server cannot load modules.")
+                                        .arguments("path [CONFIG=configs(name value)...!] [ARGS=args...]")
+                                        .complexity("O(1)")
+                                        .flags(ADMIN, NOSCRIPT, NO_ASYNC_LOADING),
+                                ModuleCommands::refuse)
+                        .sub(
+                                named("unload", 3, "4.0.0", "Not supported: this server cannot load modules.")
+                                        .arguments("name")
+                                        .complexity("O(1)")
+                                        .flags(ADMIN, NOSCRIPT, NO_ASYNC_LOADING),
+                                ModuleCommands::refuse)
+                        .sub(HelpText.since("5.0.0"), HelpText.OF_SUBCOMMANDS)
+                        .container());
     }
 
     private static void refuse(Invocation in) {

@@ -18,6 +18,7 @@ import io.redisreplicaset.datanode.acl.User;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.family.shared.ModuleList;
 import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.config.Directives;
@@ -206,7 +207,7 @@ public final class ConnectionCommands {
         if (!in.isAtSentinel()) {
             fields.text("role", in.node().replication().claimsMaster() ? "master" : "replica");
         }
-        fields.field("modules").array(0);
+        ModuleList.write(fields.field("modules"), in.commands().dataTypes());
         String zone = in.node().settings().get(Directives.AVAILABILITY_ZONE);
         if (!zone.isEmpty()) {
             fields.text("availability_zone", zone);

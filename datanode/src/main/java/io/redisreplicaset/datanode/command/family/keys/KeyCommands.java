@@ -149,7 +149,7 @@ public final class KeyCommands {
 
     private static void type(Invocation in) {
         StoredKey key = in.lookupNoTouch(1);
-        in.reply().simple(key == null ? "none" : key.encoding().type());
+        in.reply().simple(key == null ? "none" : key.typeName());
     }
 
     private static void rename(Invocation in, boolean onlyIfFree) {

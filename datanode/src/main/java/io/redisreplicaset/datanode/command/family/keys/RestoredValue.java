@@ -9,8 +9,10 @@ import io.redisreplicaset.datanode.persistence.rdb.RdbString;
 import io.redisreplicaset.datanode.persistence.rdb.RdbVisitor;
 import io.redisreplicaset.datanode.persistence.rdb.StreamBuilder;
 import io.redisreplicaset.datanode.value.CollectionValue;
+import io.redisreplicaset.datanode.value.ExtendedType;
 import io.redisreplicaset.datanode.value.StreamRestorer;
 import io.redisreplicaset.datanode.value.StreamValue;
+import io.redisreplicaset.datanode.value.ValueBuilder;
 import org.jspecify.annotations.Nullable;
 
 /// The value that RESTORE decodes. It is stored under its key only after it is fully validated.
@@ -19,6 +21,7 @@ final class RestoredValue implements RdbVisitor {
     private byte @Nullable [] string;
     private @Nullable ChunkedStringBuilder longString;
     private @Nullable CollectionBuilder elements;
+    private @Nullable ValueBuilder incomplete;
     private @Nullable CollectionValue filled;
 
     RestoredValue(Invocation in) {
@@ -70,6 +73,16 @@ final class RestoredValue implements RdbVisitor {
     }
 
     @Override
+    public Fields extended(int database, RdbString key, ExtendedType type, int version, long expireAtMillis) {
+        ValueBuilder builder = type.builder(in.node().keyspace().values(), version);
+        incomplete = builder;
+        return new Fields(builder, () -> {
+            incomplete = null;
+            filled = builder.value();
+        });
+    }
+
+    @Override
     public void idempotency(IdempotencyRecord record) {
         if (filled instanceof StreamValue stream) {
             in.node().keyspace().memory().reserveForElement(record.size());
@@ -105,6 +118,9 @@ final class RestoredValue implements RdbVisitor {
 
     /// Frees the value without storing it.
     void discard() {
+        if (incomplete != null) {
+            incomplete.discard();
+        }
         if (filled != null) {
             filled.discard();
         }

@@ -7,7 +7,6 @@ import io.redisreplicaset.datanode.text.Ascii;
 import io.redisreplicaset.datanode.text.GlobPattern;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 
 /// SCAN, KEYS and RANDOMKEY: commands that iterate over or sample the keyspace.
@@ -65,8 +64,7 @@ final class ScanCommands {
                 if (bytes < MAX_GATHERED_BYTES) {
                     expired.add(key.bytes());
                 }
-            } else if (options.type() == null
-                    || Objects.equals(options.type(), key.encoding().type())) {
+            } else if (options.type() == null || key.typeName().equalsIgnoreCase(options.type())) {
                 byte[] name = key.bytes();
                 if (options.matches(in, name)) {
                     in.reply().bulk(name);
