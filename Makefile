@@ -152,13 +152,13 @@ clients: build ## Test the node with redis-py, ioredis, node-redis and go-redis,
 	@config/test/tools reference
 	@config/clients/run
 	@config/clients/suites/run
+	@config/clients/modules/run
 	@config/clients/follow
 	@config/clients/dead-master
 	@config/sizes/in-pods 512Mi config/clients/frameworks/run
 
 .PHONY: clients-shards
 clients-shards: build ## Run Redis Cluster clients through a resharding and a failover, with and without TLS, and redis-py's tests (ARGS=--help: options).
-	@python3 -B -m unittest discover -qbs config/shards -p test_suite_report.py
 	@config/shards/clients $(ARGS)
 	@config/shards/clients --tls $(ARGS)
 	@$(if $(ARGS),:,config/shards/settings)

@@ -251,6 +251,7 @@ def frameworks() -> None:
         options = ["--switchovers", "3", "--kills", "1", "--timeout", "15"]
         command = ["env", f"RRS_NODE_JAVA_OPTS={short_lived_options()}", f"{FRAMEWORKS}/run", *options]
         check(directory, "frameworks", [*IN_PODS, *command], MISSING_TOOL)
+        check(directory, "modules", ["config/clients/modules/run"], MISSING_TOOL)
 
 
 def backlogs() -> None:

@@ -1,6 +1,10 @@
+import sys
 import unittest
+from pathlib import Path
 
-from suite_report import SuiteReport
+sys.path.insert(1, str(Path(__file__).resolve().parents[1]))
+
+from lib.suite_report import SuiteReport
 
 REPORT = SuiteReport("""<testsuites><testsuite>
 <testcase classname="t" name="good"/>
