@@ -36,7 +36,7 @@ final class BigKeyProbe {
             "string", "STRLEN", "list", "LLEN", "set", "SCARD", "zset", "ZCARD", "hash", "HLEN", "stream", "XLEN");
 
     /// @param key safe to print, as is `type`
-    /// @param length bytes of a string, elements of any other type; empty if the key has changed meanwhile
+    /// @param length bytes of a string, elements of a collection; empty for other types, or if the key has changed
     record BigKey(String node, int database, String key, String type, long bytes, OptionalLong length) {}
 
     /// How many keys of a type have a length from `minLength` to below twice that.
@@ -105,22 +105,26 @@ final class BigKeyProbe {
         for (Candidate candidate : scan()) {
             PodReply type =
                     node.pipeline(List.of(withKey(candidate.name, "TYPE"))).getFirst();
-            String command = hasLeft(type) ? null : LENGTH_COMMANDS.get(type.text());
-            if (command != null) {
-                PodReply length =
-                        node.pipeline(List.of(withKey(candidate.name, command))).getFirst();
+            if (!hasLeft(type) && !type.text().equals("none")) {
                 keys.add(new BigKey(
                         node.name(),
                         database,
                         TerminalText.key(candidate.name),
-                        type.text(),
+                        TerminalText.key(type.bytes()),
                         candidate.bytes,
-                        length instanceof PodReply.Numeric(long value)
-                                ? OptionalLong.of(value)
-                                : OptionalLong.empty()));
+                        lengthOf(candidate.name, type.text())));
             }
         }
         return keys;
+    }
+
+    private OptionalLong lengthOf(byte[] name, String type) throws IOException, InterruptedException {
+        String command = LENGTH_COMMANDS.get(type);
+        return command != null
+                        && node.pipeline(List.of(withKey(name, command))).getFirst()
+                                instanceof PodReply.Numeric(long value)
+                ? OptionalLong.of(value)
+                : OptionalLong.empty();
     }
 
     /// Each round trip measures one batch and fetches the next.

@@ -13,6 +13,7 @@ import io.redisreplicaset.operator.plugin.TrafficProbe.Traffic;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -155,6 +156,20 @@ final class TopProbesTest {
                         "SCAN 7 COUNT 500",
                         "TYPE",
                         "HLEN");
+    }
+
+    @Test
+    void a_big_key_of_a_type_without_a_length_is_listed() throws Exception {
+        PacedNode node = node(command -> switch (command) {
+            case "INFO keyspace" -> "db0:keys=1,expires=0";
+            case "SCAN 0 COUNT 500" -> List.of("0", List.of("doc"));
+            case "MEMORY USAGE doc" -> 5000;
+            case "TYPE doc" -> "ReJSON-RL";
+            default -> "";
+        });
+
+        assertThat(new BigKeyProbe(node, 1, 2).measure(false).biggest())
+                .containsExactly(new BigKey("cache-0", 0, "doc", "ReJSON-RL", 5000, OptionalLong.empty()));
     }
 
     @Test
