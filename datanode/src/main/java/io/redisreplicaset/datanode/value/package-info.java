@@ -7,10 +7,10 @@
 /// must delete its key; only streams may be empty.
 ///
 /// A type's digest and RDB format are outside its class. They use an [ElementIterator], which the snapshot thread may
-/// hold, whereas a [CollectionValue] is for the main thread only. To add a type, add its [Encoding] and follow the
-/// compiler to the switches without `default`: [CollectionValue], [ElementIterator], `DatasetDigest` in `keyspace`,
-/// `CommandWriter` in `persistence.aof`, and `ValueFormats` in `persistence.rdb`, where `CollectionBuilder` builds
-/// values from an RDB. A key's record can distinguish 16 encodings, and 15 are in use.
+/// hold, whereas a [CollectionValue] is for the main thread only.
+///
+/// All 16 codes of [Encoding] are in use. Any further type, such as JSON, is an [ExtendedType] in a package under
+/// `type`. Its values subclass [ExtendedValue], and [ExtendedTypes] finds the type by a value's first byte.
 @NullMarked
 package io.redisreplicaset.datanode.value;
 

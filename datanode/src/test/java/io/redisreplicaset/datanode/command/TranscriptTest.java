@@ -120,8 +120,11 @@ final class TranscriptTest {
         return words;
     }
 
-    /// Splits replies into lines and masks client ids, which are not compared.
+    /// Splits replies into lines and masks what is not compared: client ids, and the modules in a reply to HELLO.
     private static List<String> lines(String replies) {
-        return replies.replaceAll("\"id\"(,|:) :\\d+", "\"id\": :N").lines().toList();
+        return replies.replaceAll("\"id\"(,|:) :\\d+", "\"id\": :N")
+                .replaceAll("(\"modules\"[,:] )\\[.*](?=[]}])", "$1[]")
+                .lines()
+                .toList();
     }
 }

@@ -38,7 +38,8 @@ public final class RequestText {
                 .toList();
     }
 
-    static List<byte[][]> words(byte[] wire) {
+    /// Decodes RESP requests, each into its arguments.
+    public static List<byte[][]> words(byte[] wire) {
         RequestParser parser = new RequestParser();
         List<byte[][]> requests = new ArrayList<>();
         int at = 0;

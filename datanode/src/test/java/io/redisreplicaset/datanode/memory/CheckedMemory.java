@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.memory;
 
 import java.lang.ref.Cleaner;
 import java.util.Arrays;
+import java.util.function.BooleanSupplier;
 
 /// A `Memory` that enforces the access rules for data types, even when no snapshot is running. It rejects writes that
 /// the current command has not announced with `willWrite`, accesses outside live allocations, and calls from any thread
@@ -20,6 +21,8 @@ public final class CheckedMemory extends Memory {
     private final AnnouncedRanges announced = new AnnouncedRanges();
 
     private boolean compacts;
+
+    private BooleanSupplier grantsReservation = () -> true;
 
     private int[] lastPrefetched = {};
 
@@ -41,6 +44,25 @@ public final class CheckedMemory extends Memory {
     @Override
     public void close() {
         closing.clean();
+    }
+
+    /// Lets `grants` decide every reservation, even one that is too small for a real check. It replaces the guard.
+    public void reservesIf(BooleanSupplier grants) {
+        grantsReservation = grants;
+        guard(_ -> grants.getAsBoolean());
+    }
+
+    @Override
+    public boolean prepare(long bytes) {
+        return grantsReservation.getAsBoolean() && super.prepare(bytes);
+    }
+
+    @Override
+    public void reserveForElement(long elementBytes) {
+        if (!grantsReservation.getAsBoolean()) {
+            throw new MemoryRefusedException("the test refuses an element of " + elementBytes + " bytes");
+        }
+        super.reserveForElement(elementBytes);
     }
 
     private void announce(long at, long length) {

@@ -27,12 +27,12 @@ import java.util.stream.Stream;
 
 /// An engine with an AOF in a directory. The test runs the tasks of the disk thread and the main thread alternately, so
 /// nothing depends on timing.
-final class AofNode implements AofHistory, ProcessExit {
+public final class AofNode implements AofHistory, ProcessExit {
     static final String MARKER = "set-1 3 " + "voter,".repeat(40) + " 2 1";
 
     private static final ReplicationId ID = new ReplicationId("a".repeat(40));
 
-    final EngineUnderTest node;
+    public final EngineUnderTest node;
     final ClientUnderTest client;
     final FaultyVolume volume = new FaultyVolume();
     final ManualDiskWorker worker = new ManualDiskWorker();
@@ -95,7 +95,7 @@ final class AofNode implements AofHistory, ProcessExit {
         client = node.client();
     }
 
-    static AofNode standalone(Path directory, String... configuration) {
+    public static AofNode standalone(Path directory, String... configuration) {
         return new AofNode(directory, false, configuration).started();
     }
 
@@ -137,7 +137,7 @@ final class AofNode implements AofHistory, ProcessExit {
     }
 
     /// Runs enough event-loop iterations to finish an AOF rewrite.
-    void runUntilIdle() {
+    public void runUntilIdle() {
         for (int i = 0; i < 12; i++) {
             runIteration();
         }
@@ -150,7 +150,7 @@ final class AofNode implements AofHistory, ProcessExit {
     }
 
     /// Sends a command, runs the pending disk work, and returns the reply.
-    String ask(String line) {
+    public String ask(String line) {
         String atOnce = client.send(line);
         runUntilIdle();
         return atOnce + client.received();
@@ -160,7 +160,7 @@ final class AofNode implements AofHistory, ProcessExit {
         return directory.resolve("appendonlydir/appendonly.aof." + suffix);
     }
 
-    String log() {
+    public String log() {
         return String.join("\n", node.logged);
     }
 
@@ -176,7 +176,7 @@ final class AofNode implements AofHistory, ProcessExit {
     }
 
     /// Releases the resources that a process exit would release.
-    void end() {
+    public void end() {
         file.writer.directory().close();
         node.core.dataset().keyspace().memory().close();
     }

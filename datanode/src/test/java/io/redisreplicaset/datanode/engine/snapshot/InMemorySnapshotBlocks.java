@@ -5,13 +5,13 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /// Supplies the first `length` bytes of an in-memory snapshot in fixed-size blocks.
-final class InMemorySnapshotBlocks implements SnapshotBlocks {
+public final class InMemorySnapshotBlocks implements SnapshotBlocks {
     private final byte[] bytes;
     private final int length;
     private final int blockBytes;
     private int at;
 
-    InMemorySnapshotBlocks(byte[] bytes, int length, int blockBytes) {
+    public InMemorySnapshotBlocks(byte[] bytes, int length, int blockBytes) {
         this.bytes = bytes;
         this.length = length;
         this.blockBytes = blockBytes;

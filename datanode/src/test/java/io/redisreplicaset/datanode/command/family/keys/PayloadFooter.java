@@ -4,13 +4,13 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /// Appends the DUMP footer (version and checksum). The checksum is computed bit by bit, without production code.
-final class PayloadFooter {
+public final class PayloadFooter {
     private static final long REFLECTED_POLYNOMIAL = 0x95ac9329ac4bc9b5L;
     private static final short VERSION = 10;
 
     private PayloadFooter() {}
 
-    static byte[] appendTo(byte[] value) {
+    public static byte[] appendTo(byte[] value) {
         return appendTo(value, VERSION);
     }
 
