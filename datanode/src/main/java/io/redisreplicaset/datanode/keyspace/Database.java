@@ -32,13 +32,15 @@ public final class Database {
     private final StoredKey scratchView;
     private final ExpiryIndex expiring;
     private final ExpiryIndex expiringHashes;
+    private final TypeCounts typeCounts;
     private LinearHashTable table;
     private SlotCounts slotCounts;
     private int locallyExpiring;
     private boolean hasRemovedKeys;
 
-    Database(int index, KeyspaceParts parts, Databases databases) {
+    Database(int index, KeyspaceParts parts, Databases databases, TypeCounts typeCounts) {
         this.index = index;
+        this.typeCounts = typeCounts;
         this.memory = parts.memory();
         this.hashing = parts.hashing();
         this.hashCache = parts.hashCache();
@@ -318,6 +320,7 @@ public final class Database {
     public StoredKey put(byte[] key, int offset, int length, CollectionValue value, long expireAt) {
         StoredKey stored = put(key, offset, length, value.encoding(), KeyRecord.ROOT_SIZE, expireAt);
         memory.putInt(stored.valueAt(), value.root());
+        typeCounts.count(index, stored, 1);
         indexHash(stored);
         return stored;
     }
@@ -381,6 +384,7 @@ public final class Database {
             }
         }
         if (freesValue) {
+            typeCounts.count(index, key, -1);
             records.free(key);
         } else {
             memory.free(key.record());
@@ -401,6 +405,7 @@ public final class Database {
     }
 
     public void remove(StoredKey key) {
+        typeCounts.count(index, key, -1);
         unlink(key);
         records.free(key);
     }
@@ -476,6 +481,8 @@ public final class Database {
 
     /// Moves a key to another database, in which it must not exist yet.
     public void move(StoredKey key, Database target) {
+        typeCounts.count(index, key, -1);
+        typeCounts.count(target.index, key, 1);
         unlink(key);
         target.indexHash(target.add(key));
     }

@@ -6,6 +6,7 @@ import io.redisreplicaset.datanode.slots.SlotSet;
 import io.redisreplicaset.datanode.structure.Databases;
 import io.redisreplicaset.datanode.structure.KeyHash;
 import io.redisreplicaset.datanode.value.EncodingLimits;
+import io.redisreplicaset.datanode.value.ExtendedType;
 import io.redisreplicaset.datanode.value.ValueParts;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -20,6 +21,7 @@ public final class Keyspace {
     private final LazyFreeQueue lazyFree;
     private final ActiveDefrag compaction;
     private final List<Database> databases;
+    private final TypeCounts typeCounts;
     private Databases contents;
 
     /// @param count how many databases, at least 1
@@ -49,8 +51,9 @@ public final class Keyspace {
         this.lazyFree = lazyFree;
         this.compaction = new ActiveDefrag(parts.values(), parts.records());
         this.contents = new Databases(parts.memory(), parts.hashing(), KeyRecord.LAYOUT, count);
+        this.typeCounts = new TypeCounts(count);
         this.databases = IntStream.range(0, count)
-                .mapToObj(index -> new Database(index, parts, contents))
+                .mapToObj(index -> new Database(index, parts, contents, typeCounts))
                 .toList();
     }
 
@@ -130,6 +133,16 @@ public final class Keyspace {
         return false;
     }
 
+    /// Whether any key, hidden or not, is of this type.
+    public boolean holds(ExtendedType type) {
+        return typeCounts.keys(type) > 0;
+    }
+
+    /// A counter that grows whenever a value of this type is stored. It reveals keys that are already gone again.
+    public long additionsOf(ExtendedType type) {
+        return typeCounts.additions(type);
+    }
+
     /// Ends a command. Its `StoredKey` views become invalid, because the next command reuses them.
     public void endCommand() {
         parts.views().endCommand();
@@ -159,6 +172,7 @@ public final class Keyspace {
         if (removed > 0) {
             lazyFree.add(contents.empty(database.index()));
         }
+        typeCounts.clear(database.index());
         database.refresh(contents, 0, new SlotCounts(parts.slotFilter()));
         return removed;
     }
@@ -178,6 +192,7 @@ public final class Keyspace {
     public void swap(int first, int second) {
         if (first != second) {
             contents.swap(first, second);
+            typeCounts.swap(first, second);
             int ofFirst = databases.get(first).locallyExpiringSize();
             SlotCounts countsOfFirst = databases.get(first).slotCounts();
             Database other = databases.get(second);
@@ -204,6 +219,7 @@ public final class Keyspace {
         loaded.contents.activate();
         lazyFree.addAll(contents.discard());
         contents = loaded.contents;
+        typeCounts.adopt(loaded.typeCounts);
         wasFilled();
         for (Database database : databases) {
             database.refresh(contents, 0, loaded.database(database.index()).slotCounts());

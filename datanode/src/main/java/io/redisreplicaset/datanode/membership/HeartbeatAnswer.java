@@ -1,8 +1,9 @@
 package io.redisreplicaset.datanode.membership;
 
+import io.redisreplicaset.datanode.replication.Capabilities;
 import java.util.Optional;
 
-/// A node's reply to `REPLICASET HEARTBEAT`. Older releases omit up to six fields at the end.
+/// A node's reply to `REPLICASET HEARTBEAT`. Older releases omit up to seven fields at the end.
 ///
 /// @param role the node's role name; an unknown name counts as no role
 /// @param busyMillis how long the node's main thread has been busy; 0 if it is not
@@ -12,6 +13,7 @@ import java.util.Optional;
 /// @param savedSlots a digest of the hash slots on its disk; -1 until they are saved, and 0 if it saves none
 /// @param ballot present while the node holds a permit for self-election, or is a stalled master
 /// @param ancestry sent only by a master
+/// @param types the data types that its release can hold
 public record HeartbeatAnswer(
         String nodeId,
         String name,
@@ -24,7 +26,8 @@ public record HeartbeatAnswer(
         long committedEpoch,
         long savedSlots,
         Optional<Ballot> ballot,
-        Ancestry ancestry) {
+        Ancestry ancestry,
+        Capabilities types) {
 
     /// Creates the reply of a release that reports no `committedEpoch`. Its master's epoch counts as committed.
     public HeartbeatAnswer(
@@ -48,7 +51,8 @@ public record HeartbeatAnswer(
                 role.equals(Role.MASTER.word()) ? epoch : 0,
                 0,
                 Optional.empty(),
-                Ancestry.UNKNOWN);
+                Ancestry.UNKNOWN,
+                Capabilities.NONE);
     }
 
     /// Creates a heartbeat reply with `busyMillis` and `stalledMillis` set to 0.
@@ -57,22 +61,27 @@ public record HeartbeatAnswer(
     }
 
     public HeartbeatAnswer withCommittedEpoch(long reported) {
-        return with(reported, savedSlots, ballot, ancestry);
+        return with(reported, savedSlots, ballot, ancestry, types);
     }
 
     public HeartbeatAnswer withSavedSlots(long digest) {
-        return with(committedEpoch, digest, ballot, ancestry);
+        return with(committedEpoch, digest, ballot, ancestry, types);
     }
 
     public HeartbeatAnswer withBallot(Optional<Ballot> shown) {
-        return with(committedEpoch, savedSlots, shown, ancestry);
+        return with(committedEpoch, savedSlots, shown, ancestry, types);
     }
 
     public HeartbeatAnswer withAncestry(Ancestry reported) {
-        return with(committedEpoch, savedSlots, ballot, reported);
+        return with(committedEpoch, savedSlots, ballot, reported, types);
     }
 
-    private HeartbeatAnswer with(long committedEpoch, long savedSlots, Optional<Ballot> ballot, Ancestry ancestry) {
+    public HeartbeatAnswer withTypes(Capabilities reported) {
+        return with(committedEpoch, savedSlots, ballot, ancestry, reported);
+    }
+
+    private HeartbeatAnswer with(
+            long committedEpoch, long savedSlots, Optional<Ballot> ballot, Ancestry ancestry, Capabilities types) {
         return new HeartbeatAnswer(
                 nodeId,
                 name,
@@ -85,7 +94,8 @@ public record HeartbeatAnswer(
                 committedEpoch,
                 savedSlots,
                 ballot,
-                ancestry);
+                ancestry,
+                types);
     }
 
     public boolean isOfSelfElectedMaster() {

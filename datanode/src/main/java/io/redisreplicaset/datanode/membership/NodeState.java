@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.membership;
 
+import io.redisreplicaset.datanode.replication.Capabilities;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -86,7 +87,8 @@ final class NodeState {
                 knownCommittedEpoch(),
                 0,
                 ballot,
-                isMaster() ? history.ancestry() : Ancestry.UNKNOWN);
+                isMaster() ? history.ancestry() : Ancestry.UNKNOWN,
+                Capabilities.NONE);
     }
 
     boolean isOrWasMaster() {

@@ -17,7 +17,8 @@ public sealed interface PsyncVerdict {
         NO_BACKLOG("NoBacklog", "there is no replication backlog"),
         FALLEN_BEHIND("BacklogExceeded", "the requested offset is no longer in the backlog"),
         AHEAD_OF_US("AheadOfUpstream", "the requested offset is ahead of this node"),
-        FIELDS_EXPIRED("FieldTtls", "the requested range uses hash field TTLs, which the replica may not support");
+        FIELDS_EXPIRED("FieldTtls", "the requested range uses hash field TTLs, which the replica may not support"),
+        DATA_TYPE("DataType", "the requested range uses a data type that the replica may not support");
 
         private final String word;
         private final String sentence;

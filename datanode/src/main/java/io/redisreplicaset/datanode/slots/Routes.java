@@ -50,7 +50,8 @@ public final class Routes {
                 map.id(),
                 map.passwords(),
                 map.shards().stream().map(this::corrected).toList(),
-                map.owners()));
+                map.owners(),
+                map.olderMembers()));
     }
 
     /// The data nodes to which `master` must announce itself: all others, until the operator's map has its epoch.

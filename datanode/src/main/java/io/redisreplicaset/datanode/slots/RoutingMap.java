@@ -16,13 +16,18 @@ import java.util.stream.Stream;
 ///
 /// @param id changes with the content, so that the operator can see which map a data node has
 /// @param passwords the valid passwords of the user for links between shards, the preferred one first
-public record RoutingMap(String id, List<String> passwords, List<Shard> shards, SlotOwners owners) {
+/// @param olderMembers the members that lack a data type which another member has
+public record RoutingMap(
+        String id, List<String> passwords, List<Shard> shards, SlotOwners owners, List<OlderMember> olderMembers) {
     public static final int MAX_SHARDS = 64;
 
     private static final int MAX_PORT = 65_535;
 
     /// A data node and its pod address.
     public record Node(String nodeId, String host, int port) {}
+
+    /// A member, and the capabilities of the data types that it can hold.
+    public record OlderMember(int shard, String name, List<String> types) {}
 
     /// Where clients outside the Kubernetes cluster reach a shard's master.
     public record ExternalAddress(String host, int port) {}
@@ -91,6 +96,7 @@ public record RoutingMap(String id, List<String> passwords, List<Shard> shards, 
     public RoutingMap {
         passwords = List.copyOf(passwords);
         shards = List.copyOf(shards);
+        olderMembers = List.copyOf(olderMembers);
         Set<Integer> listed = new HashSet<>();
         for (Shard shard : shards) {
             if (!listed.add(shard.index)) {
@@ -119,7 +125,15 @@ public record RoutingMap(String id, List<String> passwords, List<Shard> shards, 
         List<Shard> shards = linesOf(lines, "shard", 7)
                 .map(words -> parseShard(words, masters, replicas, otherVoters, external))
                 .toList();
-        return new RoutingMap(value(lines, "id"), passwords, shards, SlotOwners.parse(value(lines, "slots")));
+        List<OlderMember> older = linesOf(lines, "older", 4)
+                .map(words -> new OlderMember(
+                        SlotSyntax.shard(words.get(1)),
+                        words.get(2),
+                        words.get(3).equals(SlotSyntax.NONE)
+                                ? List.of()
+                                : List.of(words.get(3).split(",", -1))))
+                .toList();
+        return new RoutingMap(value(lines, "id"), passwords, shards, SlotOwners.parse(value(lines, "slots")), older);
     }
 
     private static Shard parseShard(
@@ -168,6 +182,14 @@ public record RoutingMap(String id, List<String> passwords, List<Shard> shards, 
 
     public Optional<Shard> shard(int index) {
         return shards.stream().filter(shard -> shard.index == index).findFirst();
+    }
+
+    /// The name of a member that lacks this data type, in any shard but the given one.
+    public Optional<String> memberWithout(String type, int exceptShard) {
+        return olderMembers.stream()
+                .filter(member -> member.shard != exceptShard && !member.types.contains(type))
+                .findFirst()
+                .map(OlderMember::name);
     }
 
     /// The owners to show to clients. The record may name a shard that this map does not list.

@@ -6,7 +6,8 @@ import java.util.List;
 ///
 /// @param neededBytes with `BEGIN`, and with a `REFUSE` for lack of memory: what the source asks for
 /// @param freeBytes with a `REFUSE` for lack of memory: what the target has available
-/// @param detail with `REFUSE`: the reason. With `END`: the source's replicated settings
+/// @param detail with `REFUSE`: the reason. With `END`: the source's replicated settings. With `ACCEPT`: the data
+///     types that the target can hold
 public record SlotMessage(Kind kind, Migration migration, long neededBytes, long freeBytes, String detail) {
     /// The package overview shows the order.
     public enum Kind {

@@ -45,7 +45,7 @@ public final class HandoverRehearsal {
     private static void redirect(SlotOwners owners) {
         RoutingMap.Shard target = new RoutingMap.Shard(
                 1, "target", "target", 1, "", 1, Optional.empty(), List.of(), List.of(), Optional.empty());
-        RoutingMap map = new RoutingMap("rehearsal", List.of(), List.of(target), SlotOwners.UNASSIGNED);
+        RoutingMap map = new RoutingMap("rehearsal", List.of(), List.of(target), SlotOwners.UNASSIGNED, List.of());
         var _ = ClusterErrors.moved(100, owners.claimAt(100).shard(), Optional.of(map), false);
     }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.redisreplicaset.datanode.membership.Effect.SaveSnapshot;
+import io.redisreplicaset.datanode.replication.Capabilities;
 import io.redisreplicaset.datanode.replication.ReplicationId;
 import java.util.List;
 import java.util.Optional;
@@ -155,7 +156,8 @@ final class DiscardedHistoryTest {
                 4,
                 0,
                 Optional.empty(),
-                Ancestry.parse("3:150"));
+                Ancestry.parse("3:150"),
+                Capabilities.NONE);
         replica.execute(replica.node.heartbeatAnswered("cache-1", replica.now, master, replica.now));
 
         assertThat(replica.node.replica().contains(new DataPosition(1, 3, 150))).isTrue();

@@ -55,6 +55,8 @@ public enum CommandFlag {
     HEALTH_CHECK,
     /// Runs a script, which may read, write and take long.
     RUNS_SCRIPT,
+    /// The command may store a value of an extended type, such as JSON: it is a write of such a type, or RESTORE.
+    WRITES_EXTENDED_TYPE,
     /// Tests can let scripts call this [#NOSCRIPT] command, by sending `DEBUG SET-DISABLE-DENY-SCRIPTS 1`.
     FOR_TEST_SCRIPTS;
 
@@ -80,6 +82,7 @@ public enum CommandFlag {
                     CHANGES_ROLE,
                     HEALTH_CHECK,
                     RUNS_SCRIPT,
+                    WRITES_EXTENDED_TYPE,
                     FOR_TEST_SCRIPTS -> false;
             default -> true;
         };

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class CommandSpec {
     private final String name;
     private final int arity;
-    private final int flags;
+    private int flags;
     private final List<KeySpec> keys;
     private final int elementAt;
     private final Details details;
@@ -244,6 +244,9 @@ public final class CommandSpec {
     /// Called by the command table, when it adds the commands of a type.
     public void belongTo(ExtendedType type) {
         extendedType = type;
+        if (has(CommandFlag.WRITE)) {
+            flags |= CommandFlag.WRITES_EXTENDED_TYPE.bit();
+        }
         subcommands.values().forEach(subcommand -> subcommand.belongTo(type));
     }
 

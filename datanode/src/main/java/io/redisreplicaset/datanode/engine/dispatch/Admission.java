@@ -37,6 +37,7 @@ public final class Admission {
     private final MemoryPressure pressure;
     private final LoadProgress load;
     private final BooleanSupplier evictIfNeeded;
+    private final TypeAdmission types;
 
     /// Null outside cluster mode.
     private final @Nullable SlotRouter router;
@@ -63,6 +64,7 @@ public final class Admission {
         this.pressure = memoryLimits.pressure();
         this.load = loadProgress;
         this.evictIfNeeded = evictIfNeeded;
+        this.types = new TypeAdmission(serverState);
     }
 
     /// With `linearizable-reads`, a replica also redirects while an election leaves it without an upstream. A cluster
@@ -85,6 +87,7 @@ public final class Admission {
         }
         if (client.isUpstream()) {
             requireReplicable(flags);
+            types.require(client, flags, request);
             pressure.beforeStreamCommand(nowNanos);
 
             // A replica may be configured to evict, but replicated commands run even if eviction fails.
@@ -118,6 +121,7 @@ public final class Admission {
             }
             requireWritableRole();
             requireKeysWithinLimit(spec, request);
+            types.require(client, flags, request);
         }
 
         if (spec.has(CommandFlag.SUBSCRIBED) && spec.has(CommandFlag.PUBSUB)) {
@@ -144,6 +148,10 @@ public final class Admission {
     @Nullable
     ScriptSlots beginScript(Invocation in, ScriptCode code) {
         return router == null || in.client().isUpstream() ? null : router.beginScript(in, code);
+    }
+
+    TypeAdmission types() {
+        return types;
     }
 
     boolean needsEndOfLoad(EffectiveFlags flags) {

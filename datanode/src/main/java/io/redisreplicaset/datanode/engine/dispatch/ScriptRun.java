@@ -189,6 +189,7 @@ final class ScriptRun implements ScriptHost {
         if (writes && !caller.isUpstream()) {
             admission.requireKeysWithinLimit(spec, request);
         }
+        admission.types().require(caller, spec, request);
         // Once a script has written, later changes in the node's state must not stop it halfway.
         if (hasWritten || caller.isUpstream()) {
             return;

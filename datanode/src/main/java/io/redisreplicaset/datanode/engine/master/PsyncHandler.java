@@ -10,11 +10,13 @@ import io.redisreplicaset.datanode.engine.port.SetMembership;
 import io.redisreplicaset.datanode.engine.propagation.ReplicationLineage;
 import io.redisreplicaset.datanode.membership.ReplicaHello;
 import io.redisreplicaset.datanode.replication.BacklogRange;
+import io.redisreplicaset.datanode.replication.Capabilities;
 import io.redisreplicaset.datanode.replication.PsyncRequest;
 import io.redisreplicaset.datanode.replication.PsyncVerdict;
 import io.redisreplicaset.datanode.replication.ReplicationId;
 import io.redisreplicaset.datanode.replication.master.ReplicaSession;
 import io.redisreplicaset.datanode.text.Ascii;
+import java.util.List;
 import java.util.Optional;
 
 /// Handles PSYNC and SYNC: turns a client into a replica, with a partial resync or a full sync.
@@ -68,18 +70,18 @@ public final class PsyncHandler {
             roster.awaitCommitOfStream();
             throw new ErrorReply("NOMASTERLINK A quorum has not confirmed the set's new master yet");
         }
-        // Skip the check for hash field TTL support if the client uses SYNC or wants only an RDB. Such tools just print
-        // or save the data.
-        peer.supportsFieldTtls |= bySync || peer.wantsSnapshotOnly;
-        if (roster.isTooOld(peer)) {
-            // On NOMASTERLINK every Redis version logs the message, keeps its data and retries a second later.
-            throw new ErrorReply("NOMASTERLINK The data has hash fields with TTLs, which this replica may not "
-                    + "support: use Redis 8.0 or later, or HPERSIST them");
+        peer.onlyStores = bySync || peer.wantsSnapshotOnly;
+        if (peer.hello != null) {
+            membership.replicaAnnounced(peer.hello, new Capabilities(List.copyOf(peer.capabilities)));
         }
+        roster.features().requireSupport(peer);
         PsyncVerdict verdict =
                 bySync ? new PsyncVerdict.FullSync(PsyncVerdict.Reason.ASKED_FOR_EVERYTHING) : judge(in, peer);
-        if (verdict instanceof PsyncVerdict.Resume(long from) && roster.isTooOldFor(peer, from)) {
-            verdict = new PsyncVerdict.FullSync(PsyncVerdict.Reason.FIELDS_EXPIRED);
+        if (verdict instanceof PsyncVerdict.Resume(long from)) {
+            verdict = roster.features()
+                    .obstacleToResume(peer, from)
+                    .<PsyncVerdict>map(PsyncVerdict.FullSync::new)
+                    .orElse(verdict);
         }
         switch (verdict) {
             case PsyncVerdict.Resume(long from) -> resume(peer, from);
@@ -119,7 +121,7 @@ public final class PsyncHandler {
         if (peer.archive != null && !membership.isServingMaster()) {
             throw new ErrorReply("NOTMASTER Only a master that reaches its voters serves an archiver");
         }
-        peer.supportsFieldTtls = true;
+        peer.onlyStores = true;
         PsyncVerdict verdict = judge(in, peer);
         if (verdict.equals(new PsyncVerdict.FullSync(PsyncVerdict.Reason.PAST_THE_FORK))) {
             ReplicationId left = new ReplicationId(in.text(1));

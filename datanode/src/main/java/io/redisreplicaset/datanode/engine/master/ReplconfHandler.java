@@ -27,6 +27,7 @@ public final class ReplconfHandler {
         LISTENING_PORT,
         IP_ADDRESS,
         CAPA,
+        VERSION,
         RDB_ONLY,
         RDB_FILTER_ONLY,
         ACK,
@@ -94,6 +95,7 @@ public final class ReplconfHandler {
                 }
                 case IP_ADDRESS -> peer.announcedAddress = address(in, i + 1);
                 case CAPA -> capability(in, i + 1, peer);
+                case VERSION -> peer.isValkey = true; // only Valkey sends this option
                 case RDB_ONLY ->
                     peer.wantsSnapshotOnly =
                             in.longArgument(i + 1, 0, 1, "ERR value is not an integer or out of range") == 1;
@@ -148,15 +150,19 @@ public final class ReplconfHandler {
 
     /// Records a REPLCONF capability. Unknown ones, which a newer replica may send, are ignored.
     private static void capability(Invocation in, int index, ReplicaPeer peer) {
+        for (DataFeature feature : DataFeature.ALL) {
+            if (in.is(index, feature.capability())) {
+                peer.capabilities.add(feature.capability());
+            }
+        }
         if (in.is(index, "eof")) {
             peer.supportsEof = true;
         } else if (in.is(index, "psync2")) {
             peer.supportsPsync2 = true;
         } else if (in.is(index, HandshakeParameters.FIELD_TTL_CAPABILITY)) {
-            peer.supportsFieldTtls = true;
             peer.isDataNode = true;
         } else if (in.is(index, REDIS_8)) {
-            peer.supportsFieldTtls = true;
+            peer.capabilities.add(HandshakeParameters.FIELD_TTL_CAPABILITY);
         } else if (in.is(index, CommitNotice.CAPABILITY)
                 && isFromANode(in)
                 && !in.client().isReplica()) {

@@ -11,6 +11,8 @@ import io.redisreplicaset.datanode.replication.master.OutputLimitWatch;
 import io.redisreplicaset.datanode.replication.master.ReplicaSession;
 import io.redisreplicaset.datanode.replication.master.ReplicaThrottle;
 import io.redisreplicaset.datanode.replication.master.SendPacer;
+import java.util.HashSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The master's state for one replica: its REPLCONF options and, after PSYNC, its session and backlog reader.
@@ -34,8 +36,13 @@ public final class ReplicaPeer implements FlowControl.Replica {
     boolean supportsPsync2;
     boolean hasAnnouncedNoPort;
     boolean isDataNode;
-    /// Whether the replica is known to support hash field TTLs. Redis 7.4 does, but cannot be told apart from 7.0.
-    boolean supportsFieldTtls;
+    boolean isValkey;
+
+    /// The capabilities of the [DataFeature]s that the replica is known to support.
+    final Set<String> capabilities = new HashSet<>();
+
+    /// Whether this is a tool that saves or prints what it receives, and so needs no [DataFeature].
+    boolean onlyStores;
 
     /// Schedules the notices that tell this replica which offset a quorum has; null if it does not support them.
     @Nullable

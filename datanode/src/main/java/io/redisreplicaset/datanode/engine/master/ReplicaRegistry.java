@@ -37,7 +37,7 @@ public final class ReplicaRegistry {
 
     private final Environment env;
     private final NodeStats stats;
-    private final Keyspace keyspace;
+    private final FeatureGuard features;
     private final WritePath writePath;
     private final MemoryLimits memoryLimits;
     private final ReplicaOutput.Source outputs;
@@ -57,13 +57,6 @@ public final class ReplicaRegistry {
     private long emptySinceNanos;
     private long awaitedOffset;
 
-    // Whether any hash had field TTLs in the last event-loop iteration.
-    private boolean hasFieldTimes;
-    private long fieldTimesBegun;
-
-    /// The last offset at which the replication stream may contain hash field TTL commands.
-    private long lastFieldTtlOffset = -1;
-
     public ReplicaRegistry(
             Environment env,
             NodeStats stats,
@@ -77,7 +70,7 @@ public final class ReplicaRegistry {
         this.backlog = backlog;
         this.env = env;
         this.stats = stats;
-        this.keyspace = keyspace;
+        this.features = new FeatureGuard(env, keyspace, writePath, attached, this::drop);
         this.writePath = writePath;
         this.memoryLimits = memoryLimits;
         this.outputs = outputs;
@@ -103,6 +96,10 @@ public final class ReplicaRegistry {
 
     public Backlog backlog() {
         return backlog;
+    }
+
+    FeatureGuard features() {
+        return features;
     }
 
     public ReplicaBackPressure backPressure() {
@@ -196,7 +193,7 @@ public final class ReplicaRegistry {
     ///
     /// @param commitOffset sent to the replicas that support commit notices
     public void pump(long commitOffset, Occasion occasion, long nowNanos) {
-        trackFieldTtls();
+        features.beforeSend();
         if (hasStandby()) {
             awaitCommitOfStream();
         }
@@ -227,39 +224,6 @@ public final class ReplicaRegistry {
             }
         }
         return nanos;
-    }
-
-    /// Tracks the last offset with hash field TTLs, and disconnects replicas that may not support them. Those would
-    /// silently lose the TTLs and any transactions that set them.
-    private void trackFieldTtls() {
-        boolean hadFieldTimes = hasFieldTimes;
-        long begunBefore = fieldTimesBegun;
-        hasFieldTimes = keyspace.hasFieldTtls();
-        fieldTimesBegun = keyspace.fieldTtlVersion();
-        if (!hasFieldTimes && !hadFieldTimes && fieldTimesBegun == begunBefore) {
-            return;
-        }
-        lastFieldTtlOffset = writePath.stream().offset();
-        for (int i = attached.size() - 1; i >= 0; i--) {
-            ReplicaPeer peer = attached.get(i);
-            if (!peer.supportsFieldTtls) {
-                env.log()
-                        .warning("Disconnecting replica " + peer.name()
-                                + ": the data now has hash field TTLs, and the replica did not announce support for"
-                                + " them. Use Redis 8.0 or later, or remove them with HPERSIST");
-                drop(peer);
-            }
-        }
-    }
-
-    /// Whether the data set has hash field TTLs, which this replica may not support.
-    boolean isTooOld(ReplicaPeer peer) {
-        return !peer.supportsFieldTtls && keyspace.hasFieldTtls();
-    }
-
-    /// Whether the stream from `fromOffset` may have hash field TTLs, which this replica may not support.
-    boolean isTooOldFor(ReplicaPeer peer, long fromOffset) {
-        return !peer.supportsFieldTtls && fromOffset <= lastFieldTtlOffset;
     }
 
     /// Records that the replica wants to be notified when a quorum has `offset`, so that it can release Pub/Sub

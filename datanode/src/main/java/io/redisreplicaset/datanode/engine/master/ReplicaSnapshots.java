@@ -168,7 +168,12 @@ public final class ReplicaSnapshots implements SnapshotScheduler.User {
     private void joinLate(ReplicaPeer replica) {
         ReplicaGroup group = present;
         boolean takesOlder = replica.hello == null && !replica.wantsSnapshotOnly && !policy().whileWritten();
-        if (takesOlder && group != null && group.keepsStream() && !roster.isTooOldFor(replica, group.nextOffset())) {
+        if (takesOlder
+                && group != null
+                && group.keepsStream()
+                && roster.features()
+                        .obstacleToResume(replica, group.nextOffset())
+                        .isEmpty()) {
             env.log().notice("Replica " + replica.name() + " shares the snapshot that is being written");
             add(replica, group);
         }

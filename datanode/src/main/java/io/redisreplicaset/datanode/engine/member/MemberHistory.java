@@ -17,7 +17,9 @@ import io.redisreplicaset.datanode.membership.ReplicaSide;
 import io.redisreplicaset.datanode.membership.Role;
 import io.redisreplicaset.datanode.membership.SourcePosition;
 import io.redisreplicaset.datanode.membership.SourceSide;
+import io.redisreplicaset.datanode.replication.Capabilities;
 import io.redisreplicaset.datanode.replication.replica.AckPacer;
+import io.redisreplicaset.datanode.value.ExtendedType;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -254,6 +256,21 @@ final class MemberHistory implements SetMembership, SourcePorts.Member {
         dataset.runtimeState().replicaAttached();
         machine.shard().ifPresent(ShardControl::replicaAttached);
         return "+REPLICASET " + membership.upstreamEpoch() + " " + membership.nodeId();
+    }
+
+    @Override
+    public void replicaAnnounced(ReplicaHello replica, Capabilities types) {
+        machine.types().announced(replica.name(), replica.nodeId(), types);
+    }
+
+    @Override
+    public Capabilities importableTypes() {
+        return machine.types().importable();
+    }
+
+    @Override
+    public Optional<String> refusalOfImport(ExtendedType type) {
+        return machine.types().refusalOfImport(type);
     }
 
     @Override

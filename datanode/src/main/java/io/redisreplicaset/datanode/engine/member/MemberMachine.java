@@ -13,6 +13,7 @@ import io.redisreplicaset.datanode.engine.source.Importer;
 import io.redisreplicaset.datanode.engine.source.SourceReport;
 import io.redisreplicaset.datanode.engine.state.Dataset;
 import io.redisreplicaset.datanode.engine.state.Diagnostics;
+import io.redisreplicaset.datanode.engine.state.TypesRecord;
 import io.redisreplicaset.datanode.membership.ClientStatusMessage;
 import io.redisreplicaset.datanode.membership.Effect;
 import io.redisreplicaset.datanode.membership.HeartbeatAnswer;
@@ -63,6 +64,7 @@ final class MemberMachine {
     private long appendedOffset;
     private long appendedEpoch;
     private @Nullable Importer importer;
+    private final TypeGate types;
     private Optional<ShardControl> shard = Optional.empty();
     private SavedState saved = SavedState.NONE;
     private boolean isElectionProven = true;
@@ -89,6 +91,7 @@ final class MemberMachine {
         this.waitsForDisk = config.waitsForDisk();
         this.watchers = new StatusWatchers(env.clock(), env.log(), this::writeStatus, this::publishStatus);
         this.serving = new ServingClock(holdsReplies);
+        this.types = new TypeGate(env.log(), dataset, this);
     }
 
     void connect(Ports all) {
@@ -104,6 +107,10 @@ final class MemberMachine {
 
     void connect(SavedState state) {
         saved = state;
+    }
+
+    TypeGate types() {
+        return types;
     }
 
     SavedState saved() {
@@ -252,7 +259,8 @@ final class MemberMachine {
     HeartbeatAnswer heartbeatAnswer() {
         return membership()
                 .heartbeatAnswer(env.clock().nanos())
-                .withSavedSlots(shard.map(ShardControl::savedSlots).orElse(0L));
+                .withSavedSlots(shard.map(ShardControl::savedSlots).orElse(0L))
+                .withTypes(TypesRecord.OF_THIS_RELEASE);
     }
 
     /// Whether each batch of the stream is fsynced at once, which sends an ack.
@@ -311,6 +319,7 @@ final class MemberMachine {
             case Effect.AppendMarker(HistoryMarker marker) -> appendMarker(marker);
             case Effect.ExchangeHeartbeats(var peers) -> {
                 ports().heartbeats().exchangeWith(peers);
+                types.onPeersChanged();
                 saved.save(SavedState.Part.PEERS, membership().nodeId(), SavedPeers.format(peers));
             }
             case Effect.SaveSnapshot() -> save();

@@ -68,6 +68,9 @@ final class MemberPeers implements Heartbeats.Listener {
                 machine.ports().replication().peerAnswered(peer, answer);
                 machine.shard().ifPresent(shard -> shard.peerAnswered(answer));
                 newAnswers.put(peer, answer);
+                if (answer.name().equals(peerName)) {
+                    machine.types().announced(peerName, answer.nodeId(), answer.types());
+                }
             }
         }
         if (answer.isBusy()) {

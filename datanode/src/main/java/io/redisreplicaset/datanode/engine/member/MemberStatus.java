@@ -13,6 +13,8 @@ import io.redisreplicaset.datanode.engine.state.Dataset;
 import io.redisreplicaset.datanode.engine.state.DatasetState;
 import io.redisreplicaset.datanode.engine.state.Diagnostics;
 import io.redisreplicaset.datanode.engine.state.LoadProgress;
+import io.redisreplicaset.datanode.engine.state.TypesRecord;
+import io.redisreplicaset.datanode.keyspace.Keyspace;
 import io.redisreplicaset.datanode.membership.HeardMaster;
 import io.redisreplicaset.datanode.membership.MembershipStatus;
 import io.redisreplicaset.datanode.membership.PeerStatus;
@@ -24,6 +26,8 @@ import io.redisreplicaset.datanode.replication.FullSyncLog;
 import io.redisreplicaset.datanode.resp.MapWriter;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.resp.ServerVersion;
+import io.redisreplicaset.datanode.value.ExtendedType;
+import io.redisreplicaset.datanode.value.ExtendedTypes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -58,6 +62,8 @@ final class MemberStatus {
         fields.text("name", status.name());
         fields.text("runId", diagnostics.identity().runId());
         fields.text("version", ServerVersion.ours());
+        fields.texts("types", TypesRecord.OF_THIS_RELEASE.names());
+        heldTypes(fields, dataset.keyspace());
         fields.text("role", status.role().word());
         fields.integer("promisedEpoch", status.promisedEpoch());
         fields.text("promisedTo", status.promisedTo());
@@ -148,6 +154,18 @@ final class MemberStatus {
         int percent = loadProgress.percent();
         boolean hasNotBegun = datasetState.isLoading() && percent == 100;
         return hasNotBegun ? 0 : percent;
+    }
+
+    private static void heldTypes(MapWriter fields, Keyspace keyspace) {
+        List<String> held = new ArrayList<>();
+        for (ExtendedType type : ExtendedTypes.all()) {
+            if (keyspace.holds(type)) {
+                held.add(type.capability());
+            }
+        }
+        if (!held.isEmpty()) {
+            fields.texts("heldTypes", held);
+        }
     }
 
     private static void cpu(MapWriter fields, CpuState cpu) {

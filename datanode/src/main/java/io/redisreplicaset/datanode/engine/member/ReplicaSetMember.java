@@ -40,6 +40,8 @@ import io.redisreplicaset.datanode.membership.Role;
 import io.redisreplicaset.datanode.membership.SourceStage;
 import io.redisreplicaset.datanode.membership.WriteVerdict;
 import io.redisreplicaset.datanode.persistence.disk.DiskWorker;
+import io.redisreplicaset.datanode.replication.Capabilities;
+import io.redisreplicaset.datanode.value.ExtendedType;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
@@ -290,7 +292,10 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
                     .add("busy_total_ms", diagnostics.stats().busyMillis)
                     .add("scripts_killed", diagnostics.stats().scriptsKilled)
                     .add("stalled_ms", link.stalledMillis())
-                    .add("stall_reason", link.stallReason());
+                    .add("stall_reason", link.stallReason())
+                    .add(
+                            "common_types",
+                            dataset.runtimeState().typesRecord().types().text());
             Optional.ofNullable(machine.importer()).ifPresent(importer -> importer.describe(lines));
         }
     }
@@ -319,6 +324,18 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
     public Optional<String> refusalOfLinearizableRead(boolean asksForMaster) {
         NodeMembership membership = machine.membershipIfLoaded();
         return membership == null ? Optional.of(LOADING) : membership.refusalOfLinearizableRead(asksForMaster);
+    }
+
+    @Override
+    public Optional<String> refusalOf(ExtendedType type, boolean isImport) {
+        return isImport
+                ? machine.types().refusalOfImport(type)
+                : machine.types().refusalOfWrite(type);
+    }
+
+    /// The data types that this shard can take in a slot migration.
+    public Capabilities importableTypes() {
+        return machine.types().importable();
     }
 
     @Override
@@ -368,6 +385,7 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
         if (importer != null) {
             importer.endOfIteration(nowNanos);
         }
+        machine.types().endOfIteration(membership, history);
         peers.findMaster(nowNanos);
         peers.endOfIteration(nowNanos);
         machine.endOfIteration(nowNanos);

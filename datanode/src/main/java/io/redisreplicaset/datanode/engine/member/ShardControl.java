@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.engine.member;
 
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.membership.HeartbeatAnswer;
+import java.util.Optional;
 
 /// The operations that a member in cluster mode delegates to the sharding protocol.
 public interface ShardControl {
@@ -34,6 +35,9 @@ public interface ShardControl {
     long savedSlots();
 
     void peerAnswered(HeartbeatAnswer answer);
+
+    /// The name of a member of another shard that lacks this data type, according to the routing map.
+    Optional<String> memberOfOtherShardWithout(String capability);
 
     /// Runs REPLICASET SLOTS, MIGRATION, IMPORT or ELECTED.
     void run(Invocation in);

@@ -53,10 +53,7 @@ final class StatusSnapshot {
     }
 
     static void writeHeartbeat(RespWriter reply, HeartbeatAnswer answer, long offset, Activity activity) {
-        String ballot = answer.ballot().map(Ballot::text).orElse("");
-        String ancestry = answer.ancestry().text();
-        boolean isExtended = !ballot.isEmpty() || !ancestry.isEmpty();
-        reply.array(isExtended ? 12 : 10);
+        reply.array(13);
         reply.bulk(answer.nodeId());
         reply.bulk(answer.name());
         reply.integer(answer.promisedEpoch());
@@ -67,9 +64,8 @@ final class StatusSnapshot {
         reply.integer(activity.stalledMillis());
         reply.integer(answer.committedEpoch());
         reply.integer(answer.savedSlots());
-        if (isExtended) {
-            reply.bulk(ballot);
-            reply.bulk(ancestry);
-        }
+        reply.bulk(answer.ballot().map(Ballot::text).orElse(""));
+        reply.bulk(answer.ancestry().text());
+        reply.bulk(answer.types().text());
     }
 }

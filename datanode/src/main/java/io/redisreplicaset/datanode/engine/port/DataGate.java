@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.engine.port;
 
 import io.redisreplicaset.datanode.membership.WriteVerdict;
+import io.redisreplicaset.datanode.value.ExtendedType;
 import java.util.Optional;
 
 /// Decides from the replica set's state whether clients may read and write here. Always open on a standalone node.
@@ -25,6 +26,13 @@ public interface DataGate {
     ///
     /// @param asksForMaster whether the client connected to an address that leads to the master
     default Optional<String> refusalOfLinearizableRead(boolean asksForMaster) {
+        return Optional.empty();
+    }
+
+    /// Why this master may not store keys of this type: it has none yet, and not every member can hold them.
+    ///
+    /// @param isImport whether the write comes from a source or a slot migration, rather than from a client
+    default Optional<String> refusalOf(ExtendedType type, boolean isImport) {
         return Optional.empty();
     }
 

@@ -4,6 +4,7 @@ import io.redisreplicaset.datanode.login.InternalPassword;
 import io.redisreplicaset.datanode.membership.DataPosition;
 import io.redisreplicaset.datanode.membership.ReplicaHello;
 import io.redisreplicaset.datanode.membership.ReplicaSide;
+import io.redisreplicaset.datanode.replication.Capabilities;
 import java.util.Optional;
 
 /// Lets the replication code check the replica set's rules, such as which nodes may sync, and report its progress. A
@@ -47,6 +48,9 @@ public interface SetMembership {
     ///
     /// @return the reply, including its leading `+` or `-`
     String onReplicaHello(ReplicaHello hello);
+
+    /// Records which data types a member has announced in its handshake.
+    default void replicaAnnounced(ReplicaHello replica, Capabilities types) {}
 
     /// Checks whether a node of the replica set may get a full sync. Returns empty if it may, or else the error
     /// reply without its leading `-`.

@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.engine.replica;
 
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoad;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoads;
+import java.util.Optional;
 
 /// Diskless full sync: loads the RDB as it arrives, into the live keyspace or a temporary one.
 final class UpstreamMemoryLoad implements UpstreamLoad {
@@ -69,10 +70,11 @@ final class UpstreamMemoryLoad implements UpstreamLoad {
     private Progress finish() {
         String refusal = target.refusal(load.metadata().marker());
         if (!refusal.isEmpty()) {
-            failure = refusal;
-            load.cancel();
-            target.failed();
-            return Progress.REFUSED;
+            return giveUp(refusal, Progress.REFUSED);
+        }
+        Optional<String> refusalOfKeys = target.refusalOfKeys(load.keyspace());
+        if (refusalOfKeys.isPresent()) {
+            return giveUp(refusalOfKeys.get(), Progress.FAILED);
         }
         if (isAside) {
             target.beforeSwap();
@@ -80,6 +82,12 @@ final class UpstreamMemoryLoad implements UpstreamLoad {
         }
         target.onLoaded(load.metadata());
         return Progress.IN_PLACE;
+    }
+
+    private Progress giveUp(String why, Progress outcome) {
+        failure = why;
+        cancel();
+        return outcome;
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.port.SetMembership;
+import io.redisreplicaset.datanode.engine.state.TypesRecord;
 import io.redisreplicaset.datanode.membership.ReplicaHello;
 import io.redisreplicaset.datanode.membership.ReplicaSide.Ack;
 import io.redisreplicaset.datanode.replication.CommitNotice;
@@ -49,7 +50,8 @@ final class UpstreamWriter {
                 settings.get(Directives.REPLICA_ANNOUNCE_IP),
                 membership.password().map(password -> password.call(upstream.remoteAddress())),
                 hello.isPresent() && hello.get().historyEpoch() > 0,
-                hello.map(ReplicaHello::toArguments).orElse(List.of()));
+                hello.map(ReplicaHello::toArguments).orElse(List.of()),
+                TypesRecord.OF_THIS_RELEASE);
     }
 
     void send(@Nullable UpstreamConnection to, List<LinkCommand> commands) {

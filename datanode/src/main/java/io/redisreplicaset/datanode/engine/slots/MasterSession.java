@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.engine.slots;
 
 import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.replication.Capabilities;
 import io.redisreplicaset.datanode.slots.Migration;
 import io.redisreplicaset.datanode.slots.MigrationFailure;
 import io.redisreplicaset.datanode.slots.SlotCommand;
@@ -125,6 +126,11 @@ final class MasterSession {
         Migration migration = message.migration();
         if (incoming != null && message.kind() == SlotMessage.Kind.END && machine.isImporting(migration)) {
             log.onMerged(migration, incoming.onEnd(from, message.detail()));
+        }
+        if (outgoing != null
+                && message.kind() == SlotMessage.Kind.ACCEPT
+                && outgoing.migration().equals(migration)) {
+            outgoing.onTargetTypes(Capabilities.parse(message.detail()));
         }
         // A spoiled copy must fail before END or READY can make it final.
         noteFailures();
@@ -275,7 +281,10 @@ final class MasterSession {
             return;
         }
         Optional<ShardLink> link = links.to(message.recipient());
-        link.ifPresent(open -> MasterLinks.send(open, message));
+        SlotMessage sent = message.kind() == SlotMessage.Kind.ACCEPT
+                ? message.withDetail(parts.member().importableTypes().text())
+                : message;
+        link.ifPresent(open -> MasterLinks.send(open, sent));
         if (message.kind() == SlotMessage.Kind.BEGIN) {
             beginExport(message, link);
         } else if (message.kind() == SlotMessage.Kind.REFUSE) {

@@ -139,6 +139,11 @@ public final class ShardMember implements ShardControl, EventLoopTask, InfoSourc
         }
     }
 
+    @Override
+    public Optional<String> memberOfOtherShardWithout(String capability) {
+        return cluster.map().flatMap(map -> map.memberWithout(capability, cluster.shard()));
+    }
+
     /// A fenced master keeps its session, because it may resume its epoch.
     private boolean isOrWasMaster() {
         return parts.member().membership().filter(NodeMembership::isOrWasMaster).isPresent();

@@ -2,11 +2,15 @@ package io.redisreplicaset.datanode.engine.slots;
 
 import io.redisreplicaset.datanode.command.Rewrite;
 import io.redisreplicaset.datanode.engine.propagation.WriteObserver;
+import io.redisreplicaset.datanode.replication.Capabilities;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.slots.Migration;
 import io.redisreplicaset.datanode.slots.SlotMessage;
 import io.redisreplicaset.datanode.text.Ascii;
 import io.redisreplicaset.datanode.text.DecimalText;
+import io.redisreplicaset.datanode.value.ExtendedType;
+import io.redisreplicaset.datanode.value.ExtendedTypes;
+import java.util.List;
 import java.util.Optional;
 
 /// The source's data transfer in one migration: a snapshot of the slots, then the writes since that snapshot.
@@ -46,6 +50,10 @@ final class SlotExport implements WriteObserver {
     private Stage stage = Stage.AWAITING_TARGET;
     private Optional<String> failure = Optional.empty();
     private long sentBytes;
+
+    /// The data types that the target cannot hold, according to its last `ACCEPT`.
+    private List<ExtendedType> missingTypes = List.of();
+
     private boolean delaysWrites;
 
     SlotExport(ShardParts parts, SlotMessage begin, ShardLink link) {
@@ -88,6 +96,24 @@ final class SlotExport implements WriteObserver {
         return failure.or(() -> link.failure().map(why -> "the link to the target failed: " + why));
     }
 
+    void onTargetTypes(Capabilities types) {
+        missingTypes = ExtendedTypes.all().stream()
+                .filter(type -> !types.has(type.capability()))
+                .toList();
+        checkTypes();
+    }
+
+    /// Keys are not counted by type and slot, so a key in any slot stops the migration.
+    private void checkTypes() {
+        for (int i = 0; i < missingTypes.size(); i++) {
+            ExtendedType type = missingTypes.get(i);
+            if (parts.dataset().keyspace().holds(type)) {
+                fail("the source has " + type.displayName() + " keys, and not every member of shard "
+                        + migration.target() + " can hold them: upgrade its data nodes");
+            }
+        }
+    }
+
     void onAccepted() {
         stage = Stage.AWAITING_SNAPSHOT;
     }
@@ -99,6 +125,10 @@ final class SlotExport implements WriteObserver {
 
     /// Sends as much as the window allows. Call it between two commands.
     void send(long nowNanos) {
+        checkTypes();
+        if (failure.isPresent()) {
+            return;
+        }
         if (stage == Stage.AWAITING_SNAPSHOT && parts.snapshots().mayBegin(nowNanos)) {
             stage = Stage.SENDING;
             scan.start();
@@ -170,6 +200,7 @@ final class SlotExport implements WriteObserver {
 
     /// Returns whether to queue a write. If the target needs the write but cannot get it, the migration fails.
     private boolean admits(WriteFilter.Scope scope) {
+        checkTypes();
         // A script that misses the handover only costs its client a -NOSCRIPT.
         boolean isLateScript = scope == WriteFilter.Scope.SCRIPTS && stage == Stage.ENDED;
         if (scope == WriteFilter.Scope.UNRELATED || isLateScript || failure.isPresent()) {

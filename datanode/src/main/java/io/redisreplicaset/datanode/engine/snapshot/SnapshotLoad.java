@@ -333,6 +333,11 @@ public final class SnapshotLoad {
         }
     }
 
+    /// The keyspace that receives the keys.
+    public Keyspace keyspace() {
+        return target;
+    }
+
     /// Swaps the temporary keyspace in as the live one. Transactions that WATCH a key present in either one fail.
     public void adopt() {
         if (state != State.LOADED || !mode.isAside) {

@@ -8,7 +8,9 @@ import io.redisreplicaset.datanode.engine.replica.UpstreamFollower;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoads;
 import io.redisreplicaset.datanode.membership.Effect;
 import io.redisreplicaset.datanode.membership.SourceSide;
+import io.redisreplicaset.datanode.replication.Capabilities;
 import io.redisreplicaset.datanode.source.SourceAccess;
+import io.redisreplicaset.datanode.value.ExtendedType;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -41,6 +43,12 @@ public record SourcePorts(
 
         /// Whether the data of the last full sync has yet to reach the disk.
         boolean awaitsSave();
+
+        /// The data types that this set can take from a source.
+        Capabilities importableTypes();
+
+        /// Why this set cannot take keys of this type from a source.
+        Optional<String> refusalOfImport(ExtendedType type);
 
         void applyEffects(List<Effect> effects);
 

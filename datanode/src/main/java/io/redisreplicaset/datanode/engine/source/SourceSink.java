@@ -8,6 +8,7 @@ import io.redisreplicaset.datanode.engine.replica.ReplicationSink;
 import io.redisreplicaset.datanode.engine.replica.UpstreamLoad;
 import io.redisreplicaset.datanode.engine.snapshot.RdbMetadata;
 import io.redisreplicaset.datanode.engine.state.Dataset;
+import io.redisreplicaset.datanode.keyspace.Keyspace;
 import io.redisreplicaset.datanode.membership.SourcePosition;
 import io.redisreplicaset.datanode.membership.SourceSide;
 import io.redisreplicaset.datanode.replication.Forks;
@@ -20,6 +21,7 @@ import io.redisreplicaset.datanode.replication.replica.HandshakeParameters;
 import io.redisreplicaset.datanode.source.FullSyncPolicy;
 import io.redisreplicaset.datanode.source.SourceAccess;
 import io.redisreplicaset.datanode.source.SourceInfo;
+import io.redisreplicaset.datanode.value.ExtendedTypes;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -92,10 +94,11 @@ final class SourceSink implements ReplicationSink {
     }
 
     /// Announces port 0 to the external Redis server being imported. Its Sentinels then cannot reach this node, so
-    /// they never promote it.
+    /// they never promote it. The types are those of the whole set, so a data node as the source sends no others.
     @Override
     public HandshakeParameters handshakeParameters(HandshakeParameters usual) {
-        return new HandshakeParameters(access.user(), access.password(), 0, "", Optional.empty(), false, List.of());
+        return new HandshakeParameters(
+                access.user(), access.password(), 0, "", Optional.empty(), false, List.of(), member.importableTypes());
     }
 
     @Override
@@ -176,6 +179,14 @@ final class SourceSink implements ReplicationSink {
         @Override
         public String refusal(Optional<String> marker) {
             return isCurrent() ? "" : "this node is no longer the master that asked for it";
+        }
+
+        @Override
+        public Optional<String> refusalOfKeys(Keyspace loaded) {
+            return ExtendedTypes.all().stream()
+                    .filter(loaded::holds)
+                    .flatMap(type -> member.refusalOfImport(type).stream())
+                    .findFirst();
         }
 
         @Override

@@ -38,6 +38,8 @@ public final class RuntimeState {
 
     private Optional<byte[]> forkRecord = Optional.empty();
 
+    private Optional<byte[]> typesRecord = Optional.empty();
+
     private final Map<String, byte[]> handover = new HashMap<>();
 
     /// The records of the RDB that this state was read from, for the [HandoverRecords].
@@ -48,6 +50,11 @@ public final class RuntimeState {
     /// The forks of the RDB that this state was read from, for the [ForkRecord].
     Optional<byte[]> forkRecord() {
         return forkRecord;
+    }
+
+    /// The [TypesRecord] of the RDB that this state was read from.
+    Optional<byte[]> typesRecord() {
+        return typesRecord;
     }
 
     /// The slot record of the RDB that this state was read from, for the [SlotRecordStore].
@@ -78,6 +85,7 @@ public final class RuntimeState {
             case SCRIPT_EVAL -> scripts.add(ScriptEngine.digest(value), new Source(value, false));
             case SCRIPT_FLUSH -> scripts.clear();
             case ForkRecord.NAME -> forkRecord = Optional.of(value);
+            case TypesRecord.NAME -> typesRecord = Optional.of(value);
             case SlotRecord.NAME -> slotRecord = Optional.of(value);
             case HandoverRecords.YIELD, HandoverRecords.TAKEOVER, HandoverRecords.SUCCESSOR, HandoverRecords.IMPORT ->
                 handover.put(name, value);

@@ -42,6 +42,7 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
     private final SlotRecordStore slotRecord;
     private final HandoverRecords handover;
     private final ForkRecord forkRecord;
+    private final TypesRecord typesRecord;
     private RuntimeState state = new RuntimeState();
     private boolean isMember;
     private BooleanSupplier isMaster = () -> false;
@@ -65,6 +66,7 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
         this.slotRecord = new SlotRecordStore(settings, log);
         this.handover = new HandoverRecords(settings, propagation);
         this.forkRecord = new ForkRecord(propagation);
+        this.typesRecord = new TypesRecord(settings, propagation);
     }
 
     public HandoverRecords handover() {
@@ -73,6 +75,10 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
 
     public ForkRecord forkRecord() {
         return forkRecord;
+    }
+
+    public TypesRecord typesRecord() {
+        return typesRecord;
     }
 
     public SlotRecordStore slotRecord() {
@@ -303,6 +309,9 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
         } else if (isMember && name.equals(ForkRecord.NAME)) {
             forkRecord.apply(in.bytes(VALUE));
             in.propagateAnyway();
+        } else if (isMember && name.equals(TypesRecord.NAME)) {
+            typesRecord.apply(in.bytes(VALUE));
+            in.propagateAnyway();
         } else if (isMember && handover.apply(name, in.bytes(VALUE))) {
             in.propagateAnyway();
         } else if (isMember && state.apply(name, in.bytes(VALUE))) {
@@ -322,6 +331,9 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
         slotRecord.write(writer);
         handover.write(writer);
         forkRecord.write(writer);
+        if (isMember) {
+            typesRecord.write(writer);
+        }
         state.forEachRecord(writer::aux);
     }
 
@@ -334,6 +346,7 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
             state = loaded;
             handover.replace(loaded.handover());
             forkRecord.replace(loaded.forkRecord());
+            typesRecord.replace(loaded.typesRecord());
             followEvents(before);
         }
     }

@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.replication.replica;
 
 import io.redisreplicaset.datanode.login.LoginCall;
+import io.redisreplicaset.datanode.replication.Capabilities;
 import io.redisreplicaset.datanode.replication.PsyncRequest;
 import io.redisreplicaset.datanode.replication.ReplicationId;
 import io.redisreplicaset.datanode.replication.SnapshotFraming;
@@ -27,7 +28,8 @@ public final class Handshake {
     public static final String VALKEY_RELEASE = "9.0.0";
 
     private final LinkActions actions;
-    private HandshakeParameters parameters = new HandshakeParameters("", "", 0, "", Optional.empty(), false, List.of());
+    private HandshakeParameters parameters =
+            new HandshakeParameters("", "", 0, "", Optional.empty(), false, List.of(), Capabilities.NONE);
     private PsyncRequest wanted = new PsyncRequest.Full();
     private LinkEvent.RequesterRole requesterRole = LinkEvent.RequesterRole.REPLICA;
     private boolean isLoggedIn;

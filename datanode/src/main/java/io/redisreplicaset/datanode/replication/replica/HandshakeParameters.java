@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.replication.replica;
 
 import io.redisreplicaset.datanode.login.LoginCall;
+import io.redisreplicaset.datanode.replication.Capabilities;
 import io.redisreplicaset.datanode.replication.CommitNotice;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.Optional;
 /// @param holdsHistoryOfSet whether this node has data of its replica set; if so, it refuses to replicate from an
 ///     outside server
 /// @param member the arguments of `REPLCONF replicaset`, which identify this node; empty for a standalone node
+/// @param types the data types that this replica can hold
 public record HandshakeParameters(
         String user,
         String password,
@@ -23,7 +25,8 @@ public record HandshakeParameters(
         String announcedAddress,
         Optional<LoginCall> login,
         boolean holdsHistoryOfSet,
-        List<String> member) {
+        List<String> member,
+        Capabilities types) {
     /// The REPLCONF capability for hash field TTLs. Other servers ignore it.
     public static final String FIELD_TTL_CAPABILITY = "hash-field-expiry";
 
@@ -70,6 +73,7 @@ public record HandshakeParameters(
         }
         List<String> words =
                 new ArrayList<>(List.of("REPLCONF", "capa", "eof", "capa", "psync2", "capa", FIELD_TTL_CAPABILITY));
+        types.names().forEach(type -> words.addAll(List.of("capa", type)));
         words.addAll(List.of(moreCapabilities));
         commands.add(new LinkCommand(words));
     }

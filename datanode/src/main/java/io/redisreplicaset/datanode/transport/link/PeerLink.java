@@ -10,6 +10,7 @@ import io.redisreplicaset.datanode.membership.Ancestry;
 import io.redisreplicaset.datanode.membership.Ballot;
 import io.redisreplicaset.datanode.membership.HeartbeatAnswer;
 import io.redisreplicaset.datanode.membership.PeerAddress;
+import io.redisreplicaset.datanode.replication.Capabilities;
 import io.redisreplicaset.datanode.resp.RespProtocolException;
 import io.redisreplicaset.datanode.resp.RespValue;
 import io.redisreplicaset.datanode.text.Ascii;
@@ -37,6 +38,7 @@ final class PeerLink {
     private static final int SAVED_SLOTS_FIELD = 9;
     private static final int BALLOT_FIELD = 10;
     private static final int ANCESTRY_FIELD = 11;
+    private static final int TYPES_FIELD = ANCESTRY_FIELD + 1;
 
     private final PeerAddress address;
     private final MainEventLoop mainLoop;
@@ -147,6 +149,7 @@ final class PeerLink {
                             .withSavedSlots(longOrZero(fields, SAVED_SLOTS_FIELD))
                             .withBallot(Ballot.parse(textOrEmpty(fields, BALLOT_FIELD)))
                             .withAncestry(Ancestry.parse(textOrEmpty(fields, ANCESTRY_FIELD)))
+                            .withTypes(Capabilities.parse(textOrEmpty(fields, TYPES_FIELD)))
                     : answer;
         }
 

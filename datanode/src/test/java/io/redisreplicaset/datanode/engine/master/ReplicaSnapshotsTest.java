@@ -246,7 +246,7 @@ final class ReplicaSnapshotsTest {
     @Test
     void a_replica_without_field_ttl_support_is_dropped_once_field_ttls_exist() {
         ReplicaPeer ours = replica(false);
-        ours.supportsFieldTtls = true;
+        ours.capabilities.add(new DataFeature.FieldTtls().capability());
         ReplicaPeer other = replica(false);
         runIterations(5);
 
@@ -255,7 +255,7 @@ final class ReplicaSnapshotsTest {
 
         assertThat(registry.attached()).containsExactly(ours);
         assertThat(((FakeConnection) other.client().connection()).isClosed).isTrue();
-        assertThat(node.logged.toString()).contains("the data now has hash field TTLs");
+        assertThat(node.logged.toString()).contains("the data now has hash fields with TTLs");
         runIterations(5);
         assertThat(digestOf(taken(ours))).isNotEqualTo("0".repeat(40));
     }

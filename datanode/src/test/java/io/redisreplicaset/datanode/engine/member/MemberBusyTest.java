@@ -507,7 +507,7 @@ final class MemberBusyTest {
         assertThat(node.responder().isNeeded()).isTrue();
         assertThat(fromStandby(InternalUser.NODE, "REPLICASET HEARTBEAT set-1 " + PEER + " cache-1 1")
                         .orElseThrow())
-                .endsWith("master :1 :" + offset + " :700 :0 :1 :0 ");
+                .contains("master :1 :" + offset + " :700 :0 :1 :0 ");
     }
 
     @Test

@@ -6,9 +6,11 @@ import io.redisreplicaset.datanode.engine.RequestText;
 import io.redisreplicaset.datanode.engine.limits.MemoryBudget;
 import io.redisreplicaset.datanode.engine.limits.MemoryUse;
 import io.redisreplicaset.datanode.engine.replication.FakeReplica;
+import io.redisreplicaset.datanode.engine.state.TypesRecord;
 import io.redisreplicaset.datanode.server.WiredNode;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -95,7 +97,10 @@ final class UpstreamFollowerTest {
                         "AUTH copier secret",
                         "REPLCONF listening-port 7001",
                         "REPLCONF ip-address cache.example",
-                        "REPLCONF capa eof capa psync2 capa hash-field-expiry");
+                        "REPLCONF capa eof capa psync2 capa hash-field-expiry"
+                                + TypesRecord.OF_THIS_RELEASE.names().stream()
+                                        .map(type -> " capa " + type)
+                                        .collect(Collectors.joining()));
         upstream.sendsLines("+OK");
 
         assertThat(upstream.takeRequests()).containsExactly("PSYNC ? -1");

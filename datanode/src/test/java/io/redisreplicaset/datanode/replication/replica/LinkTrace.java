@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.replication.replica;
 import io.redisreplicaset.datanode.acl.InternalUser;
 import io.redisreplicaset.datanode.login.InternalPassword;
 import io.redisreplicaset.datanode.login.LoginCall;
+import io.redisreplicaset.datanode.replication.Capabilities;
 import io.redisreplicaset.datanode.replication.PsyncRequest;
 import io.redisreplicaset.datanode.replication.ReplicationId;
 import java.util.ArrayList;
@@ -116,7 +117,7 @@ final class LinkTrace {
         boolean holdsHistory = member.contains("data");
         Optional<LoginCall> login = member.isEmpty() ? Optional.empty() : Optional.of(login());
         HandshakeParameters introduction =
-                new HandshakeParameters(user, password, 7001, address, login, holdsHistory, member);
+                new HandshakeParameters(user, password, 7001, address, login, holdsHistory, member, Capabilities.NONE);
         return new LinkEvent.Opened(introduction, wanted);
     }
 

@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.replication.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.login.LoginCall;
+import io.redisreplicaset.datanode.replication.Capabilities;
 import io.redisreplicaset.datanode.replication.PsyncRequest;
 import io.redisreplicaset.datanode.replication.ReplicationId;
 import io.redisreplicaset.testing.TestSeed;
@@ -102,7 +103,7 @@ final class UpstreamLinkPropertyTest {
                 : new PsyncRequest.Full();
         Optional<LoginCall> login = member.isEmpty() ? Optional.empty() : Optional.of(LinkTrace.login());
         return new LinkEvent.Opened(
-                new HandshakeParameters("", "", 1, "", login, random.nextBoolean(), member), wanted);
+                new HandshakeParameters("", "", 1, "", login, random.nextBoolean(), member, Capabilities.NONE), wanted);
     }
 
     private void feed(LinkEvent event, long now) {

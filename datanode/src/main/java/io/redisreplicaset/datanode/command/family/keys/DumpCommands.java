@@ -5,6 +5,7 @@ import static io.redisreplicaset.datanode.command.spec.CommandFlag.ASKING;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.DENYOOM;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.READONLY;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITES_EXTENDED_TYPE;
 
 import io.redisreplicaset.datanode.acl.Category;
 import io.redisreplicaset.datanode.command.CommandTable;
@@ -57,7 +58,7 @@ final class DumpCommands {
                         [IDLETIME=seconds:integer@5.0.0] [FREQ=frequency:integer@5.0.0]
                         """)
                 .complexity("O(N*M*log(N))")
-                .flags(WRITE, DENYOOM)
+                .flags(WRITE, DENYOOM, WRITES_EXTENDED_TYPE)
                 .categories(Category.KEYSPACE, Category.DANGEROUS)
                 .key(KeyUse.OVERWRITES)
                 .largeValue(PAYLOAD)
@@ -74,7 +75,7 @@ final class DumpCommands {
                         """)
                 .complexity("O(N*M*log(N))")
                 .internal()
-                .flags(WRITE, DENYOOM, ASKING)
+                .flags(WRITE, DENYOOM, ASKING, WRITES_EXTENDED_TYPE)
                 .categories(Category.KEYSPACE, Category.DANGEROUS)
                 .key(KeyUse.OVERWRITES)
                 .largeValue(PAYLOAD)
