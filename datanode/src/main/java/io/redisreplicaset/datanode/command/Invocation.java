@@ -563,6 +563,17 @@ public final class Invocation {
     /// suppressed afterwards. Their keys must have been looked up, so that the DEL of an expired one comes first.
     public void propagateInBatches(byte[]... arguments) {
         propagateInstead(arguments);
+        gatherFullBatch();
+    }
+
+    /// Like [#propagateInBatches(byte[]...)], for a command that consists of `head`, the request's arguments in
+    /// `[from, to)`, and `tail`. The request's arguments are not copied.
+    public void propagateInBatches(byte[][] head, int from, int to, byte[]... tail) {
+        changes.propagateInstead(new Rewrite(head, request, from, to, tail));
+        gatherFullBatch();
+    }
+
+    private void gatherFullBatch() {
         if (changes.heapBytes() >= BufferMemory.CHUNK_BYTES) {
             node.changeBuffer().gather(this);
             changes.onGathered();
