@@ -21,6 +21,7 @@ import io.redisreplicaset.datanode.engine.replication.Replication;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoads;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotScheduler;
 import io.redisreplicaset.datanode.engine.snapshot.Snapshots;
+import io.redisreplicaset.datanode.engine.state.TypesRecord;
 import io.redisreplicaset.datanode.login.InternalPassword;
 import io.redisreplicaset.datanode.membership.HeartbeatAnswer;
 import io.redisreplicaset.datanode.membership.LoadedHistory;
@@ -280,21 +281,31 @@ public final class WiredNode {
         runUntilIdle();
     }
 
+    /// Like [#heartbeatFrom], for a peer of a release without extended types.
+    public void heartbeatFromOlder(String name, String nodeId, long epoch) {
+        var answer = new HeartbeatAnswer(nodeId, name, epoch, "replica", epoch, 0);
+        parts.member().orElseThrow().peers().answered(name, engine.clock.nanos(), answer);
+        runUntilIdle();
+    }
+
     /// Delivers a replica's heartbeat reply without running the event loop, for use while a script runs.
     public void answerHeartbeat(String name, String nodeId, long epoch) {
-        var answer = new HeartbeatAnswer(nodeId, name, epoch, "replica", epoch, 0);
+        var answer =
+                new HeartbeatAnswer(nodeId, name, epoch, "replica", epoch, 0).withTypes(TypesRecord.OF_THIS_RELEASE);
         parts.member().orElseThrow().peers().answered(name, engine.clock.nanos(), answer);
     }
 
     /// Delivers a heartbeat reply from the master of `epoch`, without running the event loop.
     public void answerHeartbeatAsMaster(String name, String nodeId, long epoch) {
-        var answer = new HeartbeatAnswer(nodeId, name, epoch, "master", epoch, 0);
+        var answer =
+                new HeartbeatAnswer(nodeId, name, epoch, "master", epoch, 0).withTypes(TypesRecord.OF_THIS_RELEASE);
         parts.member().orElseThrow().peers().answered(name, engine.clock.nanos(), answer);
     }
 
     /// Delivers a heartbeat reply from a peer whose main thread is busy.
     public void busyHeartbeatFrom(String name, String nodeId, String role) {
-        var answer = new HeartbeatAnswer(nodeId, name, 1, role, 1, Long.MAX_VALUE, 1000, 0);
+        var answer = new HeartbeatAnswer(nodeId, name, 1, role, 1, Long.MAX_VALUE, 1000, 0)
+                .withTypes(TypesRecord.OF_THIS_RELEASE);
         parts.member().orElseThrow().peers().answered(name, engine.clock.nanos(), answer);
         runUntilIdle();
     }

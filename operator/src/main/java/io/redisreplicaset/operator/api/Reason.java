@@ -42,6 +42,10 @@ public enum Reason {
             "ReplicationFailed",
             Severity.WARNING,
             "A replica could not apply a write from its master, and starts a full sync."),
+    NODE_TOO_OLD(
+            "NodeTooOld",
+            Severity.WARNING,
+            "A data node's release cannot hold a data type that the set has, so it cannot replicate."),
     DATA_VERIFIED("DataVerified", Severity.NORMAL, "All data nodes had the same data at one replication offset."),
     DATA_MISMATCH(
             "DataMismatch", Severity.WARNING, "Data nodes had different data at one offset; nothing was repaired."),

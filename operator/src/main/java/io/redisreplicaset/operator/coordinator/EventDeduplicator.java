@@ -35,6 +35,7 @@ final class EventDeduplicator {
             Reason.FAILOVER_BLOCKED,
             Reason.NODE_RESYNCING,
             Reason.NODE_BUSY,
+            Reason.NODE_TOO_OLD,
             Reason.REPLICA_STALLED,
             Reason.DATA_LOSS_RISK,
             Reason.ROLLING_UPDATE_HALTED,

@@ -2,13 +2,14 @@ package io.redisreplicaset.operator.coordinator;
 
 import io.redisreplicaset.operator.node.RespReply;
 import io.redisreplicaset.operator.node.StatusMap;
+import io.redisreplicaset.operator.topology.model.DataTypes;
 import io.redisreplicaset.operator.topology.model.ReplicationReport;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Parses the fields of `REPLICASET STATUS` about full syncs and the backlog. Older releases have none of them.
+/// Parses the fields of `REPLICASET STATUS` about full syncs, the backlog and data types. Older releases lack them.
 final class ReplicationReportReader {
     private static final String FULL_SYNCS = "fullSyncs";
     private static final int SYNC_FIELDS = 4;
@@ -21,7 +22,12 @@ final class ReplicationReportReader {
         return new ReplicationReport(
                 map.has(FULL_SYNCS) ? fullSyncs(map) : List.of(),
                 backlog(map),
-                map.has(DISPLACED) ? displaced(map) : List.of());
+                map.has(DISPLACED) ? displaced(map) : List.of(),
+                new DataTypes(textsOrNone(map, "types"), textsOrNone(map, "heldTypes")));
+    }
+
+    private static List<String> textsOrNone(StatusMap map, String name) throws StatusMap.MissingField {
+        return map.has(name) ? map.texts(name) : List.of();
     }
 
     private static List<ReplicationReport.DisplacedCopy> displaced(StatusMap map) throws StatusMap.MissingField {

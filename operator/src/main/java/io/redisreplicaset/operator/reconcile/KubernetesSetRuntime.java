@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.reconcile;
 
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.redisreplicaset.operator.api.FailoverKind;
@@ -13,7 +14,9 @@ import io.redisreplicaset.operator.coordinator.RuntimeNode;
 import io.redisreplicaset.operator.coordinator.SetRuntime;
 import io.redisreplicaset.operator.desired.Labels;
 import io.redisreplicaset.operator.desired.Names;
+import io.redisreplicaset.operator.desired.NodeImage;
 import io.redisreplicaset.operator.desired.NodeVolumes;
+import io.redisreplicaset.operator.desired.PodFields;
 import io.redisreplicaset.operator.desired.RestartRequest;
 import io.redisreplicaset.operator.desired.SetIdentity;
 import io.redisreplicaset.operator.failover.FailoverStep;
@@ -173,6 +176,7 @@ final class KubernetesSetRuntime implements SetRuntime {
         RedisReplicaSet set = wanted;
         List<Pod> pods = cluster.pods().of(set);
         MemberPvcs pvcs = cluster.pvcs().of(set);
+        String nextImage = parts.newPods.image(set);
         return new StopFacts(
                 Map.of(),
                 names(pods.stream()
@@ -180,6 +184,11 @@ final class KubernetesSetRuntime implements SetRuntime {
                                 .filter(pvcs::endsWithItsPod)
                                 .isPresent())),
                 names(pods.stream().filter(PodNodes::isPending)),
+                names(pods.stream()
+                        .filter(pod -> PodFields.nodeContainer(pod)
+                                .map(Container::getImage)
+                                .filter(image -> NodeImage.losesDataTypes(image, nextImage))
+                                .isPresent())),
                 new VolumeChanges(set, pvcs, pods).pending());
     }
 

@@ -188,6 +188,10 @@ public final class ConditionReport {
         if (!status.get().hasHealthyDisk()) {
             return Optional.of("has a failing disk: " + status.get().disk().error());
         }
+        Optional<String> tooOld = view.tooOld(node.get());
+        if (tooOld.isPresent()) {
+            return tooOld;
+        }
         if (status.get().hasFailedToApply()) {
             return Optional.of(status.get().link().error());
         }

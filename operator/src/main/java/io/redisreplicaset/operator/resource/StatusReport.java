@@ -112,9 +112,12 @@ public final class StatusReport {
 
     /// Why a running replica does not get in sync, for example because the full sync does not fit its memory.
     private static Optional<String> syncFailure(ClusterView view, ObservedNode node) {
-        return view.fresh(node)
-                .filter(status -> status.hasFailedToApply() && !status.link().synced())
-                .map(status -> node.name() + " " + status.link().error());
+        return view.tooOld(node)
+                .or(() -> view.fresh(node)
+                        .filter(status ->
+                                status.hasFailedToApply() && !status.link().synced())
+                        .map(status -> status.link().error()))
+                .map(why -> node.name() + " " + why);
     }
 
     /// Describes the progress of data loads and long saves, which take a while with large data sets.

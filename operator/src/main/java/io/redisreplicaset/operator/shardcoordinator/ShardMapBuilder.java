@@ -36,6 +36,7 @@ final class ShardMapBuilder {
     }
 
     private final Map<Integer, ShardMap.Shard> entries = new TreeMap<>();
+    private final OlderMembers olderMembers = new OlderMembers();
 
     /// Returns empty until the slots are assigned, and the password and the addresses of all owners are known.
     Optional<Encoded> build(ShardedSetSnapshot set, List<String> passwords) {
@@ -51,7 +52,7 @@ final class ShardMapBuilder {
         if (!layout.isAssigned() || passwords.isEmpty() || !entries.keySet().containsAll(layout.shards())) {
             return Optional.empty();
         }
-        ShardMap map = new ShardMap(passwords, List.copyOf(entries.values()), layout);
+        ShardMap map = new ShardMap(passwords, List.copyOf(entries.values()), layout, olderMembers.of(set.shards()));
         return Optional.of(new Encoded(map.id(), map.text()));
     }
 

@@ -12,7 +12,12 @@ import java.util.stream.Collectors;
 ///
 /// @param passwords the valid passwords of the user for links between shards, the preferred one first
 /// @param shards must include every owner in `layout`, even one that is down
-public record ShardMap(List<String> passwords, List<Shard> shards, SlotLayout layout) {
+/// @param olderMembers the members that lack a data type which another member has. No shard stores its first key of
+///     that type meanwhile
+public record ShardMap(List<String> passwords, List<Shard> shards, SlotLayout layout, List<Member> olderMembers) {
+    /// A member of a shard, and the data types that it can hold.
+    public record Member(int shard, String name, List<String> types) {}
+
     /// A data node and its pod address.
     public record Node(String nodeId, String host, int port) {}
 
@@ -44,6 +49,7 @@ public record ShardMap(List<String> passwords, List<Shard> shards, SlotLayout la
     public ShardMap {
         passwords = List.copyOf(passwords);
         shards = List.copyOf(shards);
+        olderMembers = List.copyOf(olderMembers);
     }
 
     /// A digest of the content. A data node that reports another value in the field `map` needs this map.
@@ -70,6 +76,10 @@ public record ShardMap(List<String> passwords, List<Shard> shards, SlotLayout la
             shard.replicas.forEach(node -> text.append(nodeLine("replica", shard, node)));
             shard.otherVoters.forEach(node -> text.append(nodeLine("voter", shard, node)));
             shard.external.ifPresent(address -> text.append(line("external", shard.index, address.host, address.port)));
+        }
+        for (Member member : olderMembers) {
+            String types = member.types.isEmpty() ? ShardSyntax.NONE : String.join(",", member.types);
+            text.append(line("older", member.shard, member.name, types));
         }
         return text.append(line("slots", layout)).toString();
     }

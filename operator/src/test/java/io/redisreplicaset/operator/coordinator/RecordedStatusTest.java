@@ -91,6 +91,12 @@ final class RecordedStatusTest {
         assertThat(replication("0.3")).isEqualTo(ReplicationReport.NONE);
     }
 
+    @Test
+    void data_nodes_hold_extended_types_from_release_0_5() throws IOException {
+        assertThat(replication("0.5").types().supported()).containsExactly("bloom", "json");
+        assertThat(replication("0.4").types().supported()).isEmpty();
+    }
+
     private static ReplicationReport replication(String release) throws IOException {
         return NodeStatusReader.reread(TestNodeClient.reply(recorded(release))).replication();
     }

@@ -9,6 +9,8 @@ import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.SpecYaml;
 import java.util.EnumSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Two releases of the operator, each with a default image of its own.
 final class NodeImageTest {
@@ -76,5 +78,19 @@ final class NodeImageTest {
         RedisReplicaSet edited = SpecYaml.set("cache", "{}");
         edited.getMetadata().setGeneration(2L);
         return NodeImage.next(edited, status, NEW, Phase.BLOCKED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "node:0.5.0-SNAPSHOT, node:0.4.0-SNAPSHOT, true",
+        "host:5000/node:v1.0.2, host:5000/node:0.3.0@sha256:ab, true",
+        "node:0.10.0, node:0.5.1, false",
+        "node:0.4.0, node:0.5.0, false",
+        "node:0.1.7, node:0.1.8, false",
+        "node:latest, node:0.4.0, false",
+        "node:0.5.0, node@sha256:ab, false"
+    })
+    void only_two_version_tags_show_that_an_image_loses_data_types(String present, String next, boolean loses) {
+        assertThat(NodeImage.losesDataTypes(present, next)).isEqualTo(loses);
     }
 }

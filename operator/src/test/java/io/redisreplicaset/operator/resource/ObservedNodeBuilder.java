@@ -192,7 +192,8 @@ public final class ObservedNodeBuilder {
         replication = new ReplicationReport(
                 List.of(new ReplicationReport.FullSync(replica, "BacklogExceeded", attempts, at)),
                 replication.backlog(),
-                replication.displaced());
+                replication.displaced(),
+                replication.types());
         return this;
     }
 
@@ -205,7 +206,8 @@ public final class ObservedNodeBuilder {
         replication = new ReplicationReport(
                 replication.fullSyncs(),
                 Optional.of(new ReplicationReport.Backlog(seconds, error, throttledBy, 0)),
-                replication.displaced());
+                replication.displaced(),
+                replication.types());
         return this;
     }
 

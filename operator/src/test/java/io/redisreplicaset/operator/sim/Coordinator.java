@@ -298,7 +298,11 @@ final class Coordinator {
                                 .toList(),
                         known.endpoint)
                 .with(new StopFacts(
-                        known.trialSaves, Set.of(), Set.of(), known.view.get().changes()));
+                        known.trialSaves,
+                        Set.of(),
+                        Set.of(),
+                        Set.of(),
+                        known.view.get().changes()));
         ClusterView seenNow = sim.mutation()
                 .seen(StandIn.applyTo(
                         new ClusterView(record, observed, known.view.get().intent(), now())));

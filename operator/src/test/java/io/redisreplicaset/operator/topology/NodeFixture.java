@@ -6,6 +6,7 @@ import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.topology.model.Activity;
 import io.redisreplicaset.operator.topology.model.Address;
 import io.redisreplicaset.operator.topology.model.CpuStatus;
+import io.redisreplicaset.operator.topology.model.DataTypes;
 import io.redisreplicaset.operator.topology.model.DiskSpace;
 import io.redisreplicaset.operator.topology.model.NodeFailure;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
@@ -278,5 +279,11 @@ public final class NodeFixture {
         ReadyState ready = new ReadyState(readySince.isPresent(), readySince.orElse(unreadySince));
         return new ObservedNode(
                 name, address, deleting, ready, seenSince, restarted, revision, label, fact, refusal, failure);
+    }
+
+    /// Makes this a data node of a release with JSON, which has keys of the given types.
+    public void supportsJson(String... held) {
+        replication = new ReplicationReport(
+                List.of(), Optional.empty(), List.of(), new DataTypes(List.of("json"), List.of(held)));
     }
 }

@@ -75,6 +75,7 @@ public final class SetFixture {
     public RestartLimits restartLimits = RestartLimits.DEFAULT;
     public Set<String> losingVolume = Set.of();
     public Set<String> unstarted = Set.of();
+    public Set<String> losingTypes = Set.of();
     public MemberChanges changes = MemberChanges.NONE;
     public Optional<SpreadRequest> spread = Optional.empty();
     public KubernetesNodes hosts = KubernetesNodes.UNKNOWN;
@@ -265,7 +266,7 @@ public final class SetFixture {
                 nodes.stream().map(NodeFixture::observed).toList(),
                 endpoint,
                 hosts,
-                new StopFacts(trials, losingVolume, unstarted, changes));
+                new StopFacts(trials, losingVolume, unstarted, losingTypes, changes));
         return StandIn.applyTo(new ClusterView(record, observed, intent(), now));
     }
 }

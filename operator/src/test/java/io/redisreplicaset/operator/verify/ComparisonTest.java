@@ -11,6 +11,7 @@ import io.redisreplicaset.operator.api.VerificationResult;
 import io.redisreplicaset.operator.api.VerificationStatus;
 import io.redisreplicaset.operator.api.VoterStatus;
 import io.redisreplicaset.operator.topology.SetFixture;
+import io.redisreplicaset.operator.topology.model.DataTypes;
 import io.redisreplicaset.operator.topology.model.ReplicationReport;
 import java.util.HashMap;
 import java.util.List;
@@ -177,7 +178,7 @@ final class ComparisonTest {
     private static ReplicationReport servedFullSync(int replica, int secondsAfterVerification) {
         var sync = new ReplicationReport.FullSync(
                 SetFixture.disk(replica), "no-history", 1, SetFixture.NOW.plusSeconds(secondsAfterVerification));
-        return new ReplicationReport(List.of(sync), Optional.empty(), List.of());
+        return new ReplicationReport(List.of(sync), Optional.empty(), List.of(), DataTypes.NONE);
     }
 
     @Test

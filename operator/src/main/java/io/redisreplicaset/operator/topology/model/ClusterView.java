@@ -232,4 +232,16 @@ public record ClusterView(SetRecord record, ObservedSet observed, SetIntent inte
     public boolean hasBeenReady(ObservedNode node, Duration time) {
         return node.readySince().filter(since -> !since.plus(time).isAfter(now)).isPresent();
     }
+
+    /// Why the master refuses to replicate to this data node, worded to follow its name. The data node itself cannot
+    /// report that, because its release is too old.
+    public Optional<String> tooOld(ObservedNode node) {
+        return fresh(node)
+                .flatMap(status -> servingMaster()
+                        .flatMap(master -> master.replication()
+                                .types()
+                                .heldBeyond(status.replication().types())))
+                .map(keys -> "runs a release that cannot hold the set's " + keys
+                        + ", and gets no data (use a newer image, or delete those keys)");
+    }
 }

@@ -4,13 +4,16 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// What a data node reports about full syncs and its backlog. No failover decision depends on it.
+/// What a data node reports about full syncs, its backlog and the data types that it can replicate. No failover
+/// decision depends on it.
 ///
 /// @param fullSyncs the last full sync that this process served to each replica
 /// @param backlog empty for a release without a disk backlog
 /// @param displaced the files that it kept aside when it received a full sync
-public record ReplicationReport(List<FullSync> fullSyncs, Optional<Backlog> backlog, List<DisplacedCopy> displaced) {
-    public static final ReplicationReport NONE = new ReplicationReport(List.of(), Optional.empty(), List.of());
+public record ReplicationReport(
+        List<FullSync> fullSyncs, Optional<Backlog> backlog, List<DisplacedCopy> displaced, DataTypes types) {
+    public static final ReplicationReport NONE =
+            new ReplicationReport(List.of(), Optional.empty(), List.of(), DataTypes.NONE);
 
     /// One full sync.
     ///
@@ -50,6 +53,7 @@ public record ReplicationReport(List<FullSync> fullSyncs, Optional<Backlog> back
         return new ReplicationReport(
                 fullSyncs,
                 backlog.map(known -> new Backlog(0, known.diskError(), known.throttledBy(), known.dirMaxBytes())),
-                displaced);
+                displaced,
+                types);
     }
 }

@@ -90,6 +90,9 @@ public final class ObservedChanges {
     public static List<Action.Emit> statesOfNodes(ClusterView view) {
         List<Action.Emit> events = new ArrayList<>(view.busyNodes().events());
         for (ObservedNode node : view.observed().nodes()) {
+            view.tooOld(node)
+                    .ifPresent(
+                            why -> events.add(Action.emit(Reason.NODE_TOO_OLD, node.name() + " " + why, node.name())));
             node.status()
                     .known()
                     .filter(status -> !status.hasHealthyDisk())

@@ -246,7 +246,7 @@ final class RollingUpdate {
     /// be missing data, or it does not replicate and is empty or keeps its volume.
     private static boolean holdsNothing(ClusterView view, ObservedNode node) {
         return view.fresh(node)
-                .filter(NodeStatus::hasFailedToApply)
+                .filter(_ -> failure(view, node).isPresent())
                 .filter(status -> !status.intact()
                         || (!view.isStreaming(status) && (status.history().empty() || keepsVolume(view, node))))
                 .isPresent();
@@ -256,11 +256,12 @@ final class RollingUpdate {
         return view.intent().persistent() && !view.changes().needsNewVolume(node.name());
     }
 
-    /// Returns the replica's error if it failed to apply the replication stream.
+    /// Returns the replica's error if it failed to apply the replication stream, or is too old to get it.
     private static Optional<String> failure(ClusterView view, ObservedNode node) {
-        return view.fresh(node)
-                .filter(NodeStatus::hasFailedToApply)
-                .map(status -> status.link().error());
+        return view.tooOld(node)
+                .or(() -> view.fresh(node)
+                        .filter(NodeStatus::hasFailedToApply)
+                        .map(status -> status.link().error()));
     }
 
     private static Action delete(ClusterView view, ObservedNode node) {
@@ -282,7 +283,7 @@ final class RollingUpdate {
         boolean isMaster = view.record().isMaster(name) && status.get().role() == NodeRole.MASTER;
         return (isStable || isUnreadyByItsSpec(view, node.get(), status.get()))
                 && !pace(view).lags(view, status.get())
-                && !status.get().hasFailedToApply()
+                && failure(view, node.get()).isEmpty()
                 && !view.busyNodes().isBusy(status.get())
                 && (isMaster || view.isSynced(status.get()))
                 && view.record().config().contains(status.get().nodeId())

@@ -2,6 +2,7 @@ package io.redisreplicaset.operator.topology.plan;
 
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.DataTypes;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
 import io.redisreplicaset.operator.topology.model.RestartLimits;
@@ -69,8 +70,19 @@ public final class StopCheck {
     Optional<Objection> ofUpdate() {
         return memoryShortage()
                 .or(this::volumeShortage)
+                .or(this::downgrade)
                 .or(this::mismatchedMaster)
                 .map(StopCheck::halt);
+    }
+
+    /// Present if the master's next pod could not load its keys. An image of unknown release has to be tried on a
+    /// replica.
+    private Optional<String> downgrade() {
+        return view.servingMaster()
+                .filter(_ -> facts.losingTypes().stream().anyMatch(view.record()::isMaster))
+                .flatMap(master -> master.replication().types().heldBeyond(DataTypes.NONE))
+                .map(keys -> "the new image is of a release that cannot hold the set's " + keys
+                        + ". Return to the present image, or delete those keys");
     }
 
     private Optional<String> mismatchedMaster() {
@@ -113,9 +125,9 @@ public final class StopCheck {
                     halt(master.name() + " is the only node and has no persistent disk: replacing it would lose its"
                             + " data. Raise spec.replicas to 2 until the update has finished"));
         }
-        Optional<String> shortage = memoryShortage().filter(_ -> !view.hasDesiredPod(master));
-        if (shortage.isPresent()) {
-            return shortage.map(StopCheck::halt);
+        Optional<String> misfit = memoryShortage().or(this::downgrade).filter(_ -> !view.hasDesiredPod(master));
+        if (misfit.isPresent()) {
+            return misfit.map(StopCheck::halt);
         }
         List<ObservedNode> replicas =
                 voters().filter(node -> !node.equals(master) && holdsData(node)).toList();

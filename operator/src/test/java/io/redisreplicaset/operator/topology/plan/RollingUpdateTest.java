@@ -10,13 +10,17 @@ import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.Deadlines;
 import io.redisreplicaset.operator.topology.model.MaintenanceIntent;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
+import io.redisreplicaset.operator.topology.model.ReplicationReport;
 import io.redisreplicaset.operator.topology.model.RolloutGates;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class RollingUpdateTest {
     /// A set whose nodes all run revision r1, with an update to r2 desired and recorded.
@@ -64,6 +68,53 @@ final class RollingUpdateTest {
 
         set.mismatched = Set.of("cache-1");
         assertThat(deleted(set)).containsExactly("cache-2");
+    }
+
+    /// The master has JSON keys, and `cache-2` already runs the image `r2`, which lacks that type.
+    private static SetFixture rollingBack() {
+        return updating(3)
+                .with(0, node -> node.supportsJson("json"))
+                .with(1, node -> node.supportsJson("json"))
+                .with(2, node -> node.revision = "r2");
+    }
+
+    @Test
+    void a_rollback_halts_at_the_first_replica_that_cannot_hold_the_data() {
+        SetFixture set = rollingBack();
+
+        assertThat(deleted(set)).isEmpty();
+        assertThat(events(plan(set))).containsExactly(Reason.ROLLING_UPDATE_HALTED);
+        assertThat(ObservedChanges.statesOfNodes(set.view())).singleElement().satisfies(event -> {
+            assertThat(event.reason()).isEqualTo(Reason.NODE_TOO_OLD);
+            assertThat(event.message()).startsWith("cache-2 runs a release that cannot hold the set's json keys");
+        });
+    }
+
+    @Test
+    void a_replica_that_cannot_hold_the_data_gets_the_next_image_first() {
+        SetFixture set = rollingBack().with(1, node -> node.revision = "r2").with(2, node -> node.supportsJson("json"));
+        set.with(1, node -> {
+            node.replication = ReplicationReport.NONE;
+            node.synced = false;
+        });
+        set.revision = "r3";
+        set.record(record -> record.withUpdatingTo(Optional.of("r3")));
+
+        assertThat(deleted(set)).containsExactly("cache-1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void an_image_that_is_known_to_lack_a_type_replaces_no_pod_while_the_data_has_that_type(int replicas) {
+        SetFixture set = updating(replicas);
+        IntStream.range(0, replicas).forEach(ordinal -> set.node(ordinal).supportsJson("json"));
+        set.losingTypes = Set.of("cache-0");
+
+        assertThat(deleted(set)).isEmpty();
+        assertThat(events(plan(set))).containsExactly(Reason.ROLLING_UPDATE_HALTED);
+
+        set.node(0).supportsJson();
+        assertThat(new StopCheck(set.view()).ofUpdate()).isEmpty();
     }
 
     @Test
