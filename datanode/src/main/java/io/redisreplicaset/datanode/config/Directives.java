@@ -283,6 +283,17 @@ public final class Directives {
     public static final Directive<Long> HLL_SPARSE_BYTES =
             memory("hll-sparse-max-bytes", 3000, 0, Long.MAX_VALUE, Change.LIVE);
 
+    // The parameters of a Bloom filter whose creator names none
+    public static final double MAX_BLOOM_ERROR_RATE = 0.25;
+    public static final long MAX_BLOOM_CAPACITY = 1L << 30;
+    public static final long MAX_BLOOM_EXPANSION = 32_768;
+    public static final Directive<Double> BLOOM_ERROR_RATE =
+            add("bf-error-rate", null, new ValueType.Probability(MAX_BLOOM_ERROR_RATE), 0.01, Change.LIVE);
+    public static final Directive<Long> BLOOM_CAPACITY =
+            integer("bf-initial-size", 100, 1, MAX_BLOOM_CAPACITY, Change.LIVE);
+    public static final Directive<Long> BLOOM_EXPANSION =
+            integer("bf-expansion-factor", 2, 0, MAX_BLOOM_EXPANSION, Change.LIVE);
+
     // Latency tracking and slow log
     public static final Directive<Boolean> LATENCY_TRACKING = yesNo("latency-tracking", true, Change.LIVE);
     public static final Directive<List<Double>> LATENCY_PERCENTILES =
@@ -415,6 +426,9 @@ public final class Directives {
             "primaryauth",
             "primaryuser",
             "availability-zone",
+            "bf-error-rate",
+            "bf-expansion-factor",
+            "bf-initial-size",
             "cluster-slot-stats-enabled",
             "import-mode",
             "rdb-version-check",

@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.config;
 
 import io.redisreplicaset.datanode.text.Ascii;
 import io.redisreplicaset.datanode.text.DecimalText;
+import io.redisreplicaset.datanode.text.FloatText;
 import io.redisreplicaset.datanode.text.LosslessUtf8;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -59,6 +60,23 @@ public interface ValueType<T> {
                 throw new ConfigException("argument couldn't be parsed into an integer");
             }
             return inRange(DecimalText.parse(text, 0, text.length), min, max);
+        }
+    }
+
+    /// A number between 0 and 1, both exclusive. A value above `cap` is lowered to it.
+    record Probability(double cap) implements ValueType<Double> {
+        @Override
+        public Double parse(List<String> words) throws ConfigException {
+            double value = FloatText.parse(words.getFirst().getBytes(StandardCharsets.UTF_8));
+            if (!(value > 0 && value < 1)) {
+                throw new ConfigException("argument must be a number between 0 and 1 exclusive");
+            }
+            return Math.min(value, cap);
+        }
+
+        @Override
+        public String render(Double value) {
+            return FloatText.text(value);
         }
     }
 

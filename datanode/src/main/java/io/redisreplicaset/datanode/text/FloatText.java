@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 /// Floating-point numbers of 64 bits as Redis reads and writes them.
 public final class FloatText {
     private static final MathContext DIGITS = new MathContext(17, RoundingMode.HALF_EVEN);
+    private static final MathContext ROUNDED_DIGITS = new MathContext(6, RoundingMode.HALF_EVEN);
 
     /// A reply shows integers up to this size with all their digits.
     private static final double MAX_INTEGER = 0x1p62;
@@ -63,12 +64,21 @@ public final class FloatText {
 
     /// Formats a number with 17 significant digits, as C's `%.17g`.
     public static String longForm(double number) {
+        return withDigits(number, DIGITS);
+    }
+
+    /// Formats a number with 6 significant digits, as C's `%g`.
+    public static String roundedForm(double number) {
+        return withDigits(number, ROUNDED_DIGITS);
+    }
+
+    private static String withDigits(double number, MathContext digits) {
         if (number == 0 || !Double.isFinite(number)) {
             return shortForm(number);
         }
-        BigDecimal rounded = new BigDecimal(number).round(DIGITS).stripTrailingZeros();
+        BigDecimal rounded = new BigDecimal(number).round(digits).stripTrailingZeros();
         int exponent = exponentOf(rounded);
-        boolean isPlain = exponent >= MIN_PLAIN_EXPONENT && exponent < DIGITS.getPrecision();
+        boolean isPlain = exponent >= MIN_PLAIN_EXPONENT && exponent < digits.getPrecision();
         return isPlain ? rounded.toPlainString() : scientific(rounded, true);
     }
 

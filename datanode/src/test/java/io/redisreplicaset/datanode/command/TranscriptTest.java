@@ -33,6 +33,7 @@ final class TranscriptTest {
     private static final List<String> FILES = List.of(
             "acl",
             "bits",
+            "bloom",
             "command",
             "config",
             "connection",

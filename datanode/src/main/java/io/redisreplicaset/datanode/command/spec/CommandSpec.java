@@ -209,7 +209,11 @@ public final class CommandSpec {
     /// The command's ACL categories, in Redis's order. They are the declared categories plus those that follow from
     /// its flags, such as `@write` and `@fast`.
     public Set<Category> categories() {
-        Set<Category> all = EnumSet.of(has(CommandFlag.FAST) ? Category.FAST : Category.SLOW);
+        Set<Category> all = EnumSet.noneOf(Category.class);
+        // A module's command is in neither unless it says so, so that an imported rule such as -@slow spares it.
+        if (group() != CommandGroup.MODULE) {
+            all.add(has(CommandFlag.FAST) ? Category.FAST : Category.SLOW);
+        }
         all.addAll(details.categories());
         if (has(CommandFlag.WRITE)) {
             all.add(Category.WRITE);

@@ -53,6 +53,8 @@ public final class RandomWrites {
             XACKDEL @stream @group ACKED IDS 2 $id $id; XTRIM @stream MAXLEN 200 ACKED
             XNACK @stream @group FAIL IDS 2 $id $id FORCE; XIDMPRECORD @stream @producer $member $id
             XADD @once IDMP @producer $count * field $value; XCFGSET @once IDMP-MAXSIZE $count
+            BF.RESERVE @bloom 0.001 $millis; BF.RESERVE @bloom 0.000001 30000; BF.ADD @bloom $value
+            BF.MADD @bloom ... $member; BF.INSERT @bloom CAPACITY $count ITEMS ... $millis; BF.LOADCHUNK @bloom 6 bits
             MSETEX 2 @string $value @string $value PX $millis; DELEX @number IFNE 1; INCREX @number PX $millis
             PEXPIRE $any $millis; PERSIST $any; COPY $any @other REPLACE; MOVE $any $database; SELECT $database
             EXPIREAT $any 4000000000; PEXPIREAT $any 4000000000000; EVAL redis.call('incr',KEYS[1]) 1 @number
@@ -67,7 +69,8 @@ public final class RandomWrites {
             """);
 
     private static final List<String> FLUSHES = patterns("FLUSHDB; FLUSHALL ASYNC");
-    private static final List<String> TYPES = List.of("string", "hll", "list", "set", "hash", "zset", "stream");
+    private static final List<String> TYPES =
+            List.of("string", "hll", "list", "set", "hash", "zset", "stream", "bloom");
 
     /// The commands that have changed something, named as the command table names them.
     final Set<String> effective = new TreeSet<>();

@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.command.family.hyperloglog;
 
+import io.redisreplicaset.datanode.command.family.shared.ElementHash;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import java.util.Arrays;
 
@@ -35,6 +36,9 @@ final class HyperLogLog {
     static final int ESTIMATE_AT = 8;
 
     static final int STALE_AT = 15;
+
+    /// Redis's seed, so that both count an element in the same register.
+    private static final long HASH_SEED = 0xadc83b19L;
 
     private static final byte[] MAGIC = {'H', 'Y', 'L', 'L'};
     private static final byte DENSE = 0;
@@ -155,7 +159,7 @@ final class HyperLogLog {
     /// @param maxSparseBytes the size above which the sparse encoding is converted to dense
     /// @return whether a register increased
     boolean add(byte[] element, int offset, int count, long maxSparseBytes) {
-        long hash = ElementHash.of(element, offset, count);
+        long hash = ElementHash.of(element, offset, count, HASH_SEED);
         int register = (int) hash & (REGISTERS - 1);
         int value = Long.numberOfTrailingZeros(hash >>> 14 | 1L << (MAX_VALUE - 1)) + 1;
         return raise(register, value, maxSparseBytes);

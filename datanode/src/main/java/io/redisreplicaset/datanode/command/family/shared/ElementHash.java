@@ -1,22 +1,21 @@
-package io.redisreplicaset.datanode.command.family.hyperloglog;
+package io.redisreplicaset.datanode.command.family.shared;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
-/// MurmurHash64A with the seed that Redis uses, so that both count an element in the same register.
+/// MurmurHash64A, which Redis uses for HyperLogLogs and Bloom filters. Their stored bits depend on it.
 ///
 /// Source: Austin Appleby, MurmurHash2, which is in the public domain.
-final class ElementHash {
-    private static final long SEED = 0xadc83b19L;
+public final class ElementHash {
     private static final long FACTOR = 0xc6a4a7935bd1e995L;
     private static final int SHIFT = 47;
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
     private ElementHash() {}
 
-    static long of(byte[] bytes, int offset, int length) {
-        long hash = SEED ^ (length * FACTOR);
+    public static long of(byte[] bytes, int offset, int length, long seed) {
+        long hash = seed ^ (length * FACTOR);
         int at = offset;
         int end = offset + length;
         for (; at <= end - Long.BYTES; at += Long.BYTES) {

@@ -1,0 +1,4 @@
+@NullMarked
+package io.redisreplicaset.datanode.type.bloom;
+
+import org.jspecify.annotations.NullMarked;
