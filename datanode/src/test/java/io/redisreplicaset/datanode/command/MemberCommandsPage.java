@@ -19,8 +19,8 @@ public final class MemberCommandsPage {
     static final Path CHECKLIST = Path.of("src/test/resources/command/unchanged-on-members.md");
 
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
-    private static final List<String> SOME_VALUES =
-            List.of("yes,no,2,2000,2mb,1 2,1 2 3,now,warning,allkeys-lru,allchannels,swapdb,relaxed,panic,KEA,members"
+    private static final List<String> SOME_VALUES = List.of(
+            "yes,no,2,2000,2mb,1 2,1 2 3,now,warning,allkeys-lru,allchannels,swapdb,relaxed,panic,KEA,members,0.1"
                     .split(","));
 
     /// The headings of the page.
