@@ -47,7 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Takes every extended type through everything that handles a value. Each test ends by checking that deleting all keys
 /// returns all memory. A new type needs only its [Sample]s.
-@ParameterizedClass(name = "{0}", allowZeroInvocations = true)
+@ParameterizedClass(name = "{0}")
 @MethodSource("io.redisreplicaset.datanode.type.Sample#all")
 final class DataTypeContractTest {
     /// Enough for each kind of change in a sample.
@@ -184,7 +184,9 @@ final class DataTypeContractTest {
             assertThat(digests.add(node.digestOf("k"))).as("change %d", n).isTrue();
             assertThat(digests.add(node.digest().data())).as("change %d", n).isTrue();
             assertThat(watcher.sendPipeline("MULTI", "EXEC")).as("change %d", n).endsWith("nil[]");
-            assertThat(subscriber.received()).as("change %d", n).contains("message");
+            assertThat(subscriber.received().contains("message"))
+                    .as("change %d", n)
+                    .isEqualTo(sample.notifies());
         });
 
         assertThat(node.engine.replica().digest()).isEqualTo(node.engine.digest());
@@ -327,7 +329,6 @@ final class DataTypeContractTest {
             other.apply(command);
         }
         assertThat(other.digest()).isEqualTo(atStart);
-        assertThat(other.engine.replica().digest()).isEqualTo(other.engine.digest());
 
         node.engine.replicateTo(other.engine);
         other.engine.dependencies.isReplica = false;

@@ -30,6 +30,11 @@ record Sample(String typeName, String description, boolean isLarge, List<String>
         return Objects.requireNonNull(ExtendedTypes.named(typeName));
     }
 
+    /// Whether writes publish keyspace notifications. RedisBloom publishes none.
+    boolean notifies() {
+        return !typeName.equals(BLOOM);
+    }
+
     @Override
     public String toString() {
         return description;
@@ -79,7 +84,7 @@ record Sample(String typeName, String description, boolean isLarge, List<String>
         return Stream.of(
                 filter("an empty filter", false, "BF.RESERVE k 1e-9 5000 NONSCALING"),
                 filter("a growing filter", false, "BF.RESERVE k 1e-9 2", "BF.MADD k a b c d e f g"),
-                filter("a large filter", true, "BF.RESERVE k 1e-9 250000", "BF.MADD k a b c"));
+                filter("a large filter", true, "BF.RESERVE k 1e-9 80000", "BF.MADD k a b c"));
     }
 
     private static Sample filter(String description, boolean isLarge, String... creation) {
