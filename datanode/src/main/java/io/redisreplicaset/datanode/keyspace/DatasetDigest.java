@@ -6,8 +6,6 @@ import io.redisreplicaset.datanode.value.ElementIterator;
 import io.redisreplicaset.datanode.value.HashValue;
 import io.redisreplicaset.datanode.value.StreamEntries;
 import io.redisreplicaset.datanode.value.extended.FieldBytes;
-import io.redisreplicaset.datanode.value.extended.FieldSink;
-import io.redisreplicaset.datanode.value.extended.FieldSource;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -102,7 +100,8 @@ public final class DatasetDigest {
             case EXTENDED -> {
                 mixOrdered(into, intBytes(5));
                 mixOrdered(into, Ascii.bytes(key.typeName()));
-                mixFields(into, key.extendedFields());
+                key.extendedFields().writeAll(new FieldBytes(sha1::update));
+                mixOrdered(into, sha1.digest());
             }
         }
         if (key.hasExpiry()) {
@@ -119,14 +118,6 @@ public final class DatasetDigest {
                 mixOrdered(into, value);
             });
         }
-    }
-
-    private void mixFields(byte[] into, FieldSource fields) {
-        FieldSink out = new FieldBytes(sha1::update);
-        while (!fields.writeNext(out, CHUNK_BYTES)) {
-            // Each call hashes one chunk.
-        }
-        mixOrdered(into, sha1.digest());
     }
 
     private static void forEach(StoredKey key, Consumer<ElementIterator> visitor) {

@@ -67,9 +67,14 @@ public final class DumpPayload {
 
     /// The size of a value in RDB format, without the type byte. This takes as long as DUMP, but keeps no output.
     public static long valueBytes(StoredKey key, boolean compressesStrings) {
+        return size(key, compressesStrings) - Byte.BYTES - FOOTER_BYTES;
+    }
+
+    /// The size of the payload that [#write] would produce.
+    public static long size(StoredKey key, boolean compressesStrings) {
         long[] payloadBytes = {0};
         write(key, compressesStrings, (_, _, count) -> payloadBytes[0] += count);
-        return payloadBytes[0] - Byte.BYTES - FOOTER_BYTES;
+        return payloadBytes[0];
     }
 
     private static void drain(RdbOutput out, Crc64 checksum, Sink sink) {

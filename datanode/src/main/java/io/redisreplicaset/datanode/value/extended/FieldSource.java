@@ -6,4 +6,11 @@ public interface FieldSource {
     ///
     /// @return whether all fields are written
     boolean writeNext(FieldSink out, int maxBytes);
+
+    /// Writes all remaining fields without a pause, in parts that are small enough for the heap.
+    default void writeAll(FieldSink out) {
+        while (!writeNext(out, CommandSource.PIECE_BYTES)) {
+            // Each call writes one part.
+        }
+    }
 }

@@ -24,7 +24,6 @@ import io.redisreplicaset.datanode.persistence.rdb.DumpPayload;
 import io.redisreplicaset.datanode.persistence.rdb.RdbFormatException;
 import io.redisreplicaset.datanode.text.Ascii;
 import io.redisreplicaset.datanode.text.DecimalText;
-import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,9 +37,6 @@ import org.jspecify.annotations.Nullable;
 final class DumpCommands {
     private static final int PAYLOAD = 3;
     private static final int MAX_FREQUENCY = 255;
-
-    /// A payload is at most about twice as large as its value in memory, where integers are not text.
-    private static final int PAYLOAD_GROWTH = 2;
 
     private DumpCommands() {}
 
@@ -213,7 +209,7 @@ final class DumpCommands {
     private static void put(Invocation in, RestoredValue value, long expireAt, boolean reencodes) {
         try {
             if (reencodes) {
-                new HeapBudget(in).takeChanges(1, 2L * PAYLOAD_GROWTH * value.collectionBytes());
+                new HeapBudget(in).takeChanges(1, 2 * value.maxPayloadBytes());
             }
             value.put(expireAt);
         } catch (MemoryRefusedException | ErrorReply refused) {
@@ -222,10 +218,11 @@ final class DumpCommands {
         }
     }
 
+    /// Measures the payload first, because a growing array would need up to three times its size.
     private static byte[] encode(StoredKey key) {
-        ByteArrayOutputStream payload = new ByteArrayOutputStream();
-        DumpPayload.write(key, true, payload::write);
-        return payload.toByteArray();
+        ByteBuffer payload = ByteBuffer.allocate(Math.toIntExact(DumpPayload.size(key, true)));
+        DumpPayload.write(key, true, payload::put);
+        return payload.array();
     }
 
     /// Propagates RESTORE, with any TTL as an absolute time.

@@ -10,13 +10,18 @@ import io.redisreplicaset.datanode.persistence.rdb.RdbVisitor;
 import io.redisreplicaset.datanode.persistence.rdb.StreamBuilder;
 import io.redisreplicaset.datanode.value.CollectionValue;
 import io.redisreplicaset.datanode.value.ExtendedType;
+import io.redisreplicaset.datanode.value.ExtendedValue;
 import io.redisreplicaset.datanode.value.StreamRestorer;
 import io.redisreplicaset.datanode.value.StreamValue;
 import io.redisreplicaset.datanode.value.ValueBuilder;
+import io.redisreplicaset.datanode.value.extended.FieldBytes;
 import org.jspecify.annotations.Nullable;
 
 /// The value that RESTORE decodes. It is stored under its key only after it is fully validated.
 final class RestoredValue implements RdbVisitor {
+    /// A core type's payload is at most about twice as large as its value in memory, where integers are not text.
+    private static final int PAYLOAD_GROWTH = 2;
+
     private final Invocation in;
     private byte @Nullable [] string;
     private @Nullable ChunkedStringBuilder longString;
@@ -100,9 +105,17 @@ final class RestoredValue implements RdbVisitor {
         return filled != null && filled.encoding().hasFieldTtls();
     }
 
-    /// The memory that the value uses if it is a collection, and otherwise 0.
-    long collectionBytes() {
-        return filled == null ? 0 : filled.bytes(Integer.MAX_VALUE);
+    /// The approximate size limit of a new payload of the value if it is a collection, and otherwise 0.
+    long maxPayloadBytes() {
+        if (filled instanceof ExtendedValue value) {
+            // Its fields can be many times larger than its memory: JSON writes a control character as six bytes.
+            long[] bytes = {0};
+            value.type()
+                    .fields(in.node().keyspace().memory(), value.root())
+                    .writeAll(new FieldBytes((_, _, length) -> bytes[0] += length));
+            return bytes[0];
+        }
+        return filled == null ? 0 : PAYLOAD_GROWTH * filled.bytes(Integer.MAX_VALUE);
     }
 
     /// Stores the decoded value under the key that the RESTORE request names.
