@@ -1,0 +1,59 @@
+package io.redisreplicaset.datanode.type.json.store;
+
+import io.redisreplicaset.datanode.memory.DataReader;
+import io.redisreplicaset.datanode.structure.CountedBTree;
+import io.redisreplicaset.datanode.structure.TreeIterator;
+
+/// The allocation to which a tree value refers. The methods that read it also work on a snapshot.
+///
+/// ```
+///     0: chunks (CountedBTree) | 4: an object's index (CountedBTree), or 0 | 8: footprint (8) | 16: tag (1)
+///     17: state of the TreeCompactor (7)
+/// ```
+final class TreeHeader {
+    static final int BYTES = 24;
+    static final int CHUNKS = 0;
+    static final int INDEX = 4;
+    static final int FOOTPRINT = 8;
+    static final int TAG = 16;
+    static final int COMPACTOR_STATE = 17;
+
+    static int chunks(DataReader data, int tree) {
+        return data.getInt(data.at(tree) + CHUNKS);
+    }
+
+    static int index(DataReader data, int tree) {
+        return data.getInt(data.at(tree) + INDEX);
+    }
+
+    static int tag(DataReader data, int tree) {
+        return data.getByte(data.at(tree) + TAG) & 0xFF;
+    }
+
+    static long footprint(DataReader data, int tree) {
+        return data.getLong(data.at(tree) + FOOTPRINT);
+    }
+
+    /// The number of elements, members or bytes.
+    static int size(DataReader data, int tree) {
+        return (int) CountedBTree.size(data, chunks(data, tree));
+    }
+
+    static TreeIterator iterator(DataReader data, int tree) {
+        return CountedBTree.iterator(data, chunks(data, tree));
+    }
+
+    /// The footprint of the trees among the values in `[from, to)`.
+    ///
+    /// @param trees holds the trees; `values` may be on the heap
+    static long nestedFootprint(DataReader trees, DataReader values, long from, long to) {
+        long sum = 0;
+        long at = Packed.nextTree(values, from, to);
+        for (; at < to; at = Packed.nextTree(values, at + Packed.TREE_BYTES, to)) {
+            sum += footprint(trees, Packed.tree(values, at));
+        }
+        return sum;
+    }
+
+    private TreeHeader() {}
+}

@@ -1,0 +1,69 @@
+package io.redisreplicaset.datanode.type.json.text;
+
+import io.redisreplicaset.datanode.memory.LittleEndian;
+
+/// Escapes strings as RedisJSON does: only quotes, backslashes and control characters below U+0020.
+public final class JsonEscapes {
+    /// The longest escape sequence, which stands for one byte.
+    public static final int MAX_EXPANSION = 6;
+
+    private static final String HEX_DIGITS = "0123456789abcdef";
+    private static final long ONES = 0x0101010101010101L;
+    private static final long HIGH_BITS = 0x8080808080808080L;
+
+    /// Writes the bytes in `[from, to)`, and returns the offset after them.
+    ///
+    /// @param target must have space for [#MAX_EXPANSION] times as many bytes
+    public static int write(byte[] text, int from, int to, byte[] target, int offset) {
+        int in = from;
+        int out = offset;
+        while (in < to) {
+            if (to - in >= Long.BYTES) {
+                long word = LittleEndian.getLong(text, in);
+                if (!needsEscape(word)) {
+                    LittleEndian.putLong(target, out, word);
+                    in += Long.BYTES;
+                    out += Long.BYTES;
+                    continue;
+                }
+            }
+            byte b = text[in++];
+            if ((b & 0xFF) >= ' ' && b != '"' && b != '\\') {
+                target[out++] = b;
+            } else {
+                out = writeEscape(b, target, out);
+            }
+        }
+        return out;
+    }
+
+    /// Tests eight bytes at once. A subtraction borrows from a byte's high bit if the byte is below the subtrahend.
+    private static boolean needsEscape(long word) {
+        long borrows = (word - ONES * ' ') | ((word ^ (ONES * '"')) - ONES) | ((word ^ (ONES * '\\')) - ONES);
+        return (borrows & ~word & HIGH_BITS) != 0;
+    }
+
+    private static int writeEscape(byte b, byte[] target, int offset) {
+        int out = offset;
+        char letter = switch (b) {
+            case '"', '\\' -> (char) b;
+            case '\b' -> 'b';
+            case '\f' -> 'f';
+            case '\n' -> 'n';
+            case '\r' -> 'r';
+            case '\t' -> 't';
+            default -> 'u';
+        };
+        target[out++] = '\\';
+        target[out++] = (byte) letter;
+        if (letter == 'u') {
+            target[out++] = '0';
+            target[out++] = '0';
+            target[out++] = (byte) HEX_DIGITS.charAt(b >> 4);
+            target[out++] = (byte) HEX_DIGITS.charAt(b & 0xF);
+        }
+        return out;
+    }
+
+    private JsonEscapes() {}
+}
