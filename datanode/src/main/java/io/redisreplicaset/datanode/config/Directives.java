@@ -149,6 +149,10 @@ public final class Directives {
             "repl-backlog-disk-size", null, new ValueType.MemoryOrAuto(1024 * GB), OptionalLong.empty(), Change.LIVE);
     public static final Directive<String> REPL_THROTTLE =
             choice("repl-throttle", "auto", Change.LIVE, "auto", "all", "members", "none");
+    /// The extended types, by capability, that every Redis server which replicates from this node has as modules.
+    public static final Directive<List<String>> REPL_OUTSIDE_TYPES =
+            add("repl-outside-types", null, new ValueType.Words(), List.of(), Change.LIVE);
+
     public static final Directive<Long> DIR_MAX_BYTES = memory("dir-max-size", 0, 0, Long.MAX_VALUE, Change.LIVE);
     public static final Directive<Long> MIN_REPLICAS_TO_WRITE = add(
             "min-replicas-to-write", "min-slaves-to-write", new ValueType.IntegerRange(0, INT_MAX), 0L, Change.LIVE);

@@ -45,6 +45,7 @@ public final class NodeProcess implements Server {
     /// @param logDirectory the directory for the log and other test files that are not the node's data
     /// @param maxFileKilobytes the file size limit (`ulimit -f`), which simulates a full disk
     /// @param port 0 for any free port
+    /// @param release the distribution of an earlier release, to run instead of this build
     public record LaunchOptions(
             Path directory,
             Path logDirectory,
@@ -52,33 +53,54 @@ public final class NodeProcess implements Server {
             List<String> jvmOptions,
             long maxFileKilobytes,
             int port,
-            List<String> directives) {
+            List<String> directives,
+            Optional<Path> release) {
         public static LaunchOptions in(Path directory, String... directives) {
             return new LaunchOptions(
-                    directory, directory, Optional.empty(), List.of(), NO_LIMIT, ANY_PORT, List.of(directives));
+                    directory,
+                    directory,
+                    Optional.empty(),
+                    List.of(),
+                    NO_LIMIT,
+                    ANY_PORT,
+                    List.of(directives),
+                    Optional.empty());
         }
 
         public LaunchOptions withConfigFile(Path file) {
             return new LaunchOptions(
-                    directory, logDirectory, Optional.of(file), jvmOptions, maxFileKilobytes, port, directives);
+                    directory,
+                    logDirectory,
+                    Optional.of(file),
+                    jvmOptions,
+                    maxFileKilobytes,
+                    port,
+                    directives,
+                    release);
         }
 
         public LaunchOptions withJvmOptions(String... options) {
             return new LaunchOptions(
-                    directory, logDirectory, configFile, List.of(options), maxFileKilobytes, port, directives);
+                    directory, logDirectory, configFile, List.of(options), maxFileKilobytes, port, directives, release);
         }
 
         public LaunchOptions withFilesUpToKilobytes(long limit) {
-            return new LaunchOptions(directory, logDirectory, configFile, jvmOptions, limit, port, directives);
+            return new LaunchOptions(directory, logDirectory, configFile, jvmOptions, limit, port, directives, release);
         }
 
         public LaunchOptions loggingTo(Path other) {
-            return new LaunchOptions(directory, other, configFile, jvmOptions, maxFileKilobytes, port, directives);
+            return new LaunchOptions(
+                    directory, other, configFile, jvmOptions, maxFileKilobytes, port, directives, release);
+        }
+
+        public LaunchOptions ofRelease(Optional<Path> other) {
+            return new LaunchOptions(
+                    directory, logDirectory, configFile, jvmOptions, maxFileKilobytes, port, directives, other);
         }
 
         public LaunchOptions atPort(int wanted) {
             return new LaunchOptions(
-                    directory, logDirectory, configFile, jvmOptions, maxFileKilobytes, wanted, directives);
+                    directory, logDirectory, configFile, jvmOptions, maxFileKilobytes, wanted, directives, release);
         }
     }
 
@@ -101,10 +123,14 @@ public final class NodeProcess implements Server {
         if (launch.maxFileKilobytes != NO_LIMIT) {
             command.addAll(List.of("/bin/bash", "-c", "ulimit -f " + launch.maxFileKilobytes + "; exec \"$0\" \"$@\""));
         }
+        Path lib = launch.release.orElse(Path.of("target/dist")).resolve("lib");
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(List.of("@target/dist/lib/jvm.options", "@../config/test/short-lived.options"));
+        command.addAll(List.of("@" + lib.resolve("jvm.options"), "@../config/test/short-lived.options"));
         command.addAll(launch.jvmOptions);
-        command.addAll(BuiltNode.arguments());
+        command.addAll(
+                launch.release.isPresent()
+                        ? List.of("-jar", lib.resolve("rrs-node.jar").toString())
+                        : BuiltNode.arguments());
         launch.configFile.ifPresent(file -> command.add(file.toString()));
         command.addAll(List.of("--port", Integer.toString(port), "--bind", "127.0.0.1"));
         command.addAll(List.of("--dir", launch.directory.toString(), "--enable-debug-command", "yes"));

@@ -235,6 +235,11 @@ public final class WiredNode {
         return find("(?m)^" + name + ":(.*)$", engine.control.info(List.of("replication", "stats")));
     }
 
+    /// The data types that all members can hold, according to the state record.
+    public List<String> commonTypes() {
+        return engine.core.dataset().runtimeState().typesRecord().types().names();
+    }
+
     /// A field of `REPLICASET STATUS`.
     public String status(String name) {
         return find("\"" + name + "\",? [:\"]((?<=:)-?\\d+|[^\"]*)", coordinatorCommand("STATUS"));

@@ -7,9 +7,11 @@ import io.redisreplicaset.datanode.server.NodeProcess;
 import io.redisreplicaset.datanode.server.NodeProcess.LaunchOptions;
 import io.redisreplicaset.testing.GrowingPoll;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 
@@ -78,8 +80,13 @@ final class Member implements AutoCloseable {
 
     /// Restarts the exited node with the same directory and port.
     void startAgain() throws IOException {
+        startAgainAs(Optional.empty());
+    }
+
+    /// @param release empty for this build
+    void startAgainAs(Optional<Path> release) throws IOException {
         control.close();
-        process = NodeProcess.serving(options.atPort(port()));
+        process = NodeProcess.serving(options.atPort(port()).ofRelease(release));
         control = coordinator();
     }
 

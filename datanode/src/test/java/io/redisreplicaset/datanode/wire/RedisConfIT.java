@@ -36,6 +36,7 @@ final class RedisConfIT {
             "dir-max-size",
             "repl-backlog-disk-size",
             "repl-throttle",
+            "repl-outside-types",
             "transport");
 
     /// The `redis.conf` from the Debian package.

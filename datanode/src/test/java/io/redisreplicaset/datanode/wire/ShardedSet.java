@@ -38,6 +38,10 @@ final class ShardedSet implements AutoCloseable {
 
     private final List<MemberSet> shards = new ArrayList<>();
     private final Map<Integer, Member> masters = new HashMap<>();
+
+    /// Further lines of the routing map.
+    final List<String> mapLines = new ArrayList<>();
+
     private SlotOwners owners = SlotOwners.UNASSIGNED;
     private long epoch = 1;
     private long term;
@@ -163,6 +167,7 @@ final class ShardedSet implements AutoCloseable {
                 lines.add("%s %d %s 127.0.0.1 %d".formatted(role, shard, nodeId.apply(node), node.port()));
             }
         });
+        lines.addAll(mapLines);
         lines.add("id " + lines.hashCode());
         return Seals.of(NodeProcess.SET_PASSWORD, String.join("\n", lines));
     }

@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.engine.master;
 
+import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
 import io.redisreplicaset.datanode.replication.PsyncVerdict;
@@ -99,7 +100,9 @@ sealed interface DataFeature {
 
         @Override
         public boolean isAssumedFor(ReplicaPeer peer, Settings settings) {
-            return false;
+            return !isOurs(peer)
+                    && !peer.isValkey
+                    && settings.get(Directives.REPL_OUTSIDE_TYPES).contains(capability());
         }
 
         private static boolean isOurs(ReplicaPeer peer) {
@@ -114,7 +117,10 @@ sealed interface DataFeature {
             if (isOurs(peer)) {
                 return "upgrade that data node, or delete those keys";
             }
-            return "delete those keys";
+            return peer.isValkey
+                    ? "Valkey's modules differ from Redis's, so use Redis 8, or delete those keys"
+                    : "if every outside replica has Redis's module for them, add '" + capability() + "' to "
+                            + Directives.REPL_OUTSIDE_TYPES.name() + " on its master";
         }
 
         @Override
