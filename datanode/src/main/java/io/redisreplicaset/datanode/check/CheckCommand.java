@@ -85,6 +85,7 @@ public final class CheckCommand {
                 return new ClusterCheck(url, findings).run(nodes);
             }
             CommandStatsCheck.run(client.commandStats(), findings);
+            ModuleSettingsCheck.run(client, findings);
             return SnapshotCheck.run(client.snapshot(), findings);
         }
     }

@@ -58,6 +58,7 @@ final class ClusterCheck {
         try (SourceClient client = SourceClient.openAny(seed.routesTo(master))) {
             before = claimedSlots(client, master);
             CommandStatsCheck.run(client.commandStats(), findings);
+            ModuleSettingsCheck.run(client, findings);
             keys += SnapshotCheck.run(client.snapshot(), findings);
         }
         try (SourceClient client = SourceClient.openAny(seed.routesTo(master))) {

@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.check;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.family.AllCommands;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
+import io.redisreplicaset.datanode.modules.AbsentFeature;
 import io.redisreplicaset.datanode.text.Ascii;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -31,9 +32,16 @@ final class CommandStatsCheck {
         CALLED.matcher(Ascii.lowerCase(info))
                 .results()
                 .filter(called -> !RESHARDING.contains(called.group(1)) && !isKnown(called.group(1), table))
-                .map(called -> "'" + called.group(1) + "' is not supported (calls: " + called.group(2) + ")")
+                .map(called -> describe(called.group(1), called.group(2)))
                 .sorted()
                 .forEachOrdered(line -> findings.add(Findings.Kind.COMMAND, line));
+    }
+
+    private static String describe(String name, String calls) {
+        return "'" + name + "' is not supported (calls: " + calls + ")"
+                + AbsentFeature.ofCommand(name.split("\\|", 2)[0])
+                        .map(feature -> ": " + feature.refusal())
+                        .orElse("");
     }
 
     private static boolean isKnown(String name, CommandTable table) {

@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.check;
 
+import io.redisreplicaset.datanode.modules.ModuleState;
 import io.redisreplicaset.datanode.persistence.rdb.RdbFormatException;
 import io.redisreplicaset.datanode.persistence.rdb.RdbReader;
 import io.redisreplicaset.datanode.persistence.rdb.RdbVisitor;
@@ -42,8 +43,8 @@ final class SnapshotCheck implements RdbVisitor.SkippingKeys {
     }
 
     @Override
-    public void skipped(String what) {
-        findings.add(Findings.Kind.DROPPED, what);
+    public void leftBehind(ModuleState state) {
+        findings.add(Findings.Kind.DROPPED, state.describe());
     }
 
     @Override

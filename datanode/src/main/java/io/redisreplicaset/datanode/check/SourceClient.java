@@ -7,6 +7,8 @@ import io.redisreplicaset.datanode.replication.SnapshotFraming;
 import io.redisreplicaset.datanode.replication.replica.Handshake;
 import io.redisreplicaset.datanode.replication.replica.HandshakeParameters;
 import io.redisreplicaset.datanode.replication.replica.LineReader;
+import io.redisreplicaset.datanode.resp.ReplyParser;
+import io.redisreplicaset.datanode.resp.RespValue;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.source.SourceAccess;
 import io.redisreplicaset.datanode.tls.SourceTls;
@@ -28,6 +30,8 @@ import javax.net.ssl.SSLHandshakeException;
 final class SourceClient implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 60_000;
     private static final int CONNECT_TIMEOUT_MILLIS = 10_000;
+    private static final int MAX_REPLY_BYTES = 1 << 20;
+    private static final int CHUNK_BYTES = 4096;
     private static final Pattern BULK_HEADER = Pattern.compile("\\$\\d{1,7}");
 
     /// An error reply, after which the connection is still usable.
@@ -106,6 +110,24 @@ final class SourceClient implements AutoCloseable {
             throw new IOException("expected the reply to " + command.getFirst() + ", got '" + header + "'");
         }
         return new String(in.readNBytes(Integer.parseInt(header.substring(1))), UTF_8);
+    }
+
+    /// Sends a command, and returns its reply, which may be an error.
+    RespValue reply(List<String> command) throws IOException {
+        ReplyParser parser = new ReplyParser(MAX_REPLY_BYTES);
+        byte[] chunk = (call(command) + "\r\n").getBytes(UTF_8);
+        parser.feed(chunk, 0, chunk.length);
+        chunk = new byte[CHUNK_BYTES];
+        RespValue reply = parser.next();
+        while (reply == null) {
+            int count = in.read(chunk);
+            if (count < 0) {
+                throw new EOFException("the server closed the connection");
+            }
+            parser.feed(chunk, 0, count);
+            reply = parser.next();
+        }
+        return reply;
     }
 
     /// Requests a full sync, and returns the input at the first byte of its RDB.

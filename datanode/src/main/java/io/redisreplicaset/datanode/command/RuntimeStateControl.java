@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.command;
 
+import io.redisreplicaset.datanode.modules.SearchCommand;
 import io.redisreplicaset.datanode.script.ScriptSources;
 import org.jspecify.annotations.Nullable;
 
@@ -30,4 +31,7 @@ public interface RuntimeStateControl {
     /// Applies a replicated change to `notify-keyspace-events` or the script cache. The master encodes these
     /// changes as REPLCONF commands in the replication stream and the AOF. Other REPLCONF commands are ignored.
     void applyRecord(Invocation in);
+
+    /// Notes what a replicated command of a search module has changed on its sender.
+    void searchCommandSkipped(SearchCommand command, Invocation in);
 }

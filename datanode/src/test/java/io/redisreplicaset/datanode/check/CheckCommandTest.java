@@ -31,11 +31,51 @@ final class CheckCommandTest {
         assertThat(run.exitCode()).isEqualTo(1);
         assertThat(run.lines())
                 .containsExactlyInAnyOrder(
-                        "refused: key 'array' of database 0, an array (type 28)",
-                        "refused: key 'two?lines' of database 0, an array (type 28)",
-                        "refused: key 'vectors' of database 0, a module value of 'vectorset' (type 7)",
+                        "refused: key 'array' of database 0, an array, but arrays are not supported (type 28)",
+                        "refused: key 'two?lines' of database 0, an array, but arrays are not supported (type 28)",
+                        "refused: key 'vectors' of database 0, a module value of 'vectorset', but vector sets are not supported (type 7)",
                         "setting: database 20 needs `databases 21` or more",
                         "Supported keys: 4. Findings: 4.");
+    }
+
+    @Test
+    void names_the_feature_of_each_unsupported_key() {
+        assertThat(CheckRun.of(FIXTURES + "redis-8.8-other-types.rdb").lines())
+                .map(line -> line.replaceAll("refused: key ('.*') of .*, but (.*) are not supported.*", "$1 $2"))
+                .containsExactlyInAnyOrder(
+                        "'cms' Count-Min sketches",
+                        "'vectors' vector sets",
+                        "'cuckoo' Cuckoo filters",
+                        "'topk' Top-K sketches",
+                        "'tdigest' t-digest sketches",
+                        "'array' arrays",
+                        "Supported keys: 1. Findings: 6.");
+    }
+
+    @Test
+    void a_search_module_is_a_finding_only_if_it_has_an_index() {
+        assertThat(CheckRun.of(FIXTURES + "search-2.10-no-index.rdb").exitCode())
+                .isZero();
+        assertThat(CheckRun.of(FIXTURES + "search-2.10-index.rdb").lines())
+                .containsExactly("dropped: search index 'items'", "Supported keys: 2. Findings: 1.");
+    }
+
+    /// Its indexes have every type of field, stop words, a filter and several prefixes.
+    @Test
+    void names_every_index_alias_and_dictionary() {
+        assertThat(CheckRun.of(FIXTURES + "search-2.10-many.rdb").lines())
+                .containsExactlyInAnyOrder(
+                        "dropped: search index 'plain'",
+                        "dropped: search index 'rich'",
+                        "dropped: search index 'docs'",
+                        "dropped: search index '12'",
+                        "dropped: synonyms of search index 'rich'",
+                        "dropped: alias 'current' of search index 'rich'",
+                        "dropped: alias 'latest' of search index 'rich'",
+                        "dropped: alias 'd' of search index 'docs'",
+                        "dropped: search dictionary 'slang'",
+                        "dropped: search dictionary 'names'",
+                        "Supported keys: 1. Findings: 10.");
     }
 
     @Test

@@ -44,7 +44,8 @@ final class ClusterCheckIT {
         call(second, "VADD {foo}v VALUES 2 1 2 element");
         List<String> lines = List.of(
                 "command: " + address(second) + ": 'vadd' is not supported (calls: 1)",
-                "refused: " + address(second) + ": key '{foo}v' of database 0, a module value of 'vectorset' (type 7)",
+                "refused: " + address(second)
+                        + ": key '{foo}v' of database 0, a module value of 'vectorset', but vector sets are not supported (type 7)",
                 "Checked masters: 2.",
                 "Supported keys: 2. Findings: 2.");
 

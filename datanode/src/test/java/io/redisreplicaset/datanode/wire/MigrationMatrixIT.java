@@ -187,7 +187,7 @@ final class MigrationMatrixIT {
             node.awaitSyncedWith(old);
 
             call(old, "ARSET array 0 value");
-            node.awaitLog("key 'array' of database 0, an array (type 28)");
+            node.awaitLog("key 'array' of database 0, an array, but arrays are not supported (type 28)");
             assertThat(node.info("master_link_status")).isEqualTo("down");
             assertThat(node.info("master_repl_offset")).isNotEqualTo(old.info("master_repl_offset"));
 
@@ -210,7 +210,7 @@ final class MigrationMatrixIT {
             assertThat(CheckRun.withPassword("secret", url).lines())
                     .containsExactly(
                             "command: 'vadd' is not supported (calls: 1)",
-                            "refused: key 'vectors' of database 0, a module value of 'vectorset' (type 7)",
+                            "refused: key 'vectors' of database 0, a module value of 'vectorset', but vector sets are not supported (type 7)",
                             "Supported keys: 0. Findings: 2.");
             assertThat(CheckRun.withPassword("wrong", url).error()).contains("refused AUTH", "WRONGPASS");
         }

@@ -5,6 +5,7 @@ import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ServerContext;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.modules.AbsentFeature;
 import io.redisreplicaset.datanode.resp.Request;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,7 @@ public final class CommandLookup {
 
     private final ServerContext node;
     private final CommandTable commands;
+    private final SkippedCommands skipped = new SkippedCommands();
 
     public CommandLookup(ServerContext node) {
         this.node = node;
@@ -42,6 +44,9 @@ public final class CommandLookup {
         Command command = client.isUpstream()
                 ? commands.findByOriginalName(request)
                 : node.commandsOf(client).find(request);
+        if (command == null && client.isUpstream()) {
+            command = skipped.find(request);
+        }
         if (command == null) {
             if (request.is(0, "post") || request.is(0, "host:")) {
                 rejectHttpRequest(client);
@@ -76,7 +81,9 @@ public final class CommandLookup {
             String shown = shortened(request.text(i), MAX_ECHOED_BYTES - arguments.length());
             arguments.append('\'').append(shown).append("' ");
         }
-        return new ErrorReply("ERR unknown command '" + nameIn(request) + "', with args beginning with: " + arguments);
+        // Clients probe for a module by Redis's text, so the hint may only follow it.
+        return new ErrorReply("ERR unknown command '" + nameIn(request) + "', with args beginning with: " + arguments
+                + AbsentFeature.hintForCommand(nameIn(request)));
     }
 
     /// Truncates the text at the given length or at the first NUL, as printing a C string does.

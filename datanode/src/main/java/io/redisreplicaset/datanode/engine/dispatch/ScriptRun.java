@@ -12,6 +12,7 @@ import io.redisreplicaset.datanode.engine.propagation.Propagation;
 import io.redisreplicaset.datanode.engine.state.BusyClock;
 import io.redisreplicaset.datanode.engine.state.ClientState;
 import io.redisreplicaset.datanode.engine.state.Diagnostics;
+import io.redisreplicaset.datanode.modules.AbsentFeature;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.script.LibraryFunction;
@@ -131,7 +132,9 @@ final class ScriptRun implements ScriptHost {
         requireUnbroken();
         Command command = dispatcher.lookup().known(request);
         if (command == null) {
-            throw refused("ERR Unknown Redis command called from script");
+            throw refused(("ERR Unknown Redis command called from script "
+                            + AbsentFeature.hintForCommand(CommandLookup.nameIn(request)))
+                    .strip());
         }
         CommandSpec spec = command.spec();
         try {

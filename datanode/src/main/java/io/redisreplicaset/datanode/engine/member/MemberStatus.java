@@ -147,6 +147,12 @@ final class MemberStatus {
             fields.integer("shard", settings.getLong(Directives.REPLICASET_SHARD));
         }
         source.ifPresent(report -> report.write(fields));
+        List<String> leftBehind = status.role() == Role.MASTER
+                ? dataset.runtimeState().leftBehind().describe()
+                : List.of();
+        if (!leftBehind.isEmpty()) {
+            fields.texts("leftBehind", leftBehind);
+        }
         fields.end();
     }
 

@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.engine.port;
 
 import io.redisreplicaset.datanode.command.spec.CommandFlag;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
+import io.redisreplicaset.datanode.modules.AbsentFeature;
 import io.redisreplicaset.datanode.text.Ascii;
 import java.util.List;
 
@@ -67,7 +68,7 @@ public record UnappliedCommand(String name, String error, boolean isMessage) {
 
     public String errorWithoutArguments() {
         int end = error.indexOf(ARGUMENTS);
-        return end < 0 ? error : error.substring(0, end);
+        return end < 0 ? error : (error.substring(0, end) + " " + AbsentFeature.hintForCommand(name)).strip();
     }
 
     /// Describes the failure as a phrase that follows "this node".

@@ -1,10 +1,12 @@
 package io.redisreplicaset.datanode.engine.replica;
 
 import io.redisreplicaset.datanode.buffer.Chunks;
+import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.replication.PsyncRequest;
 import io.redisreplicaset.datanode.replication.ReplicationId;
 import io.redisreplicaset.datanode.replication.SnapshotFraming;
 import io.redisreplicaset.datanode.replication.replica.HandshakeParameters;
+import io.redisreplicaset.datanode.resp.Request;
 import java.util.Optional;
 
 /// Handles the data received over a replication link. A replica adopts its master's replication ID and offsets. A
@@ -58,6 +60,11 @@ public interface ReplicationSink {
     /// Whether this epoch marker (the stream entry that starts a master's epoch) may follow this node's data.
     /// Called before it is applied.
     boolean mayContinueWith(String marker);
+
+    /// Returns why a command must not be run or queued; empty if it may. A refusal counts as a failed command.
+    default Optional<String> commandRefusal(Client upstream, Request request) {
+        return Optional.empty();
+    }
 
     /// Called with the raw bytes of replicated commands, after those commands have run.
     void applied(byte[] bytes, int offset, int length);

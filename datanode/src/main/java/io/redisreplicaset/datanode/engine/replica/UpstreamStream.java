@@ -20,6 +20,7 @@ import io.redisreplicaset.datanode.text.Ascii;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Applies the master's replication stream and passes its bytes unchanged to the [ReplicationSink]. If a command fails:
@@ -191,6 +192,7 @@ final class UpstreamStream implements StreamReader.Applier {
                 return After.STOP;
             }
             requireDatabase(request);
+            requireAccepted(request);
             if (applyError != null) {
                 return After.STOP;
             }
@@ -219,6 +221,15 @@ final class UpstreamStream implements StreamReader.Applier {
                 report(new UnappliedCommand("select", "ERR DB index is out of range"), ApplyError.Kind.REFUSED);
             }
             isDatabaseMissing = applyError != null;
+        }
+    }
+
+    private void requireAccepted(Request request) {
+        if (applyError == null && !request.isTruncated()) {
+            Optional<String> refusal = sink.commandRefusal(client, request);
+            if (refusal.isPresent()) {
+                report(new UnappliedCommand(request.text(0), "ERR " + refusal.get()), ApplyError.Kind.REFUSED);
+            }
         }
     }
 

@@ -11,6 +11,7 @@ import io.redisreplicaset.datanode.keyspace.Database;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.keyspace.StringBatchInserter;
+import io.redisreplicaset.datanode.modules.ModuleState;
 import io.redisreplicaset.datanode.persistence.digest.Digest;
 import io.redisreplicaset.datanode.persistence.rdb.CollectionBuilder;
 import io.redisreplicaset.datanode.persistence.rdb.IdempotencyRecord;
@@ -255,10 +256,11 @@ final class RdbKeyspaceLoader implements RdbVisitor {
     }
 
     @Override
-    public void skipped(String what) {
+    public void leftBehind(ModuleState state) {
+        runtimeState.leftBehind().add(state);
         skips++;
         if (skips <= MAX_SHOWN_SKIPS) {
-            env.log().warning("Skipped while loading the RDB: " + what);
+            env.log().warning("Skipped while loading the RDB: " + state.describe());
         } else if (skips == MAX_SHOWN_SKIPS + 1) {
             env.log().warning("Skipped more while loading the RDB; run rrs-node --check on its source for a full list");
         }

@@ -1,5 +1,7 @@
 package io.redisreplicaset.datanode.engine.source;
 
+import io.redisreplicaset.datanode.command.SourceQuery;
+import io.redisreplicaset.datanode.command.client.SourceServer;
 import io.redisreplicaset.datanode.engine.port.Clock;
 import io.redisreplicaset.datanode.engine.replica.UpstreamConnection;
 import io.redisreplicaset.datanode.resp.ReplyParser;
@@ -32,6 +34,14 @@ final class SourceControlConnection {
         ///
         /// @param refusal the first error reply to the commands; empty if there was none
         void onReply(Optional<String> refusal, SourceInfo info);
+
+        /// Returns what to ask about the server's identity with the batch that is being sent.
+        default SourceQuery nextQuery() {
+            return SourceQuery.BASIC;
+        }
+
+        /// Receives the answer to [#nextQuery], just before [#onReply].
+        default void onIdentity(SourceQuery asked, SourceServer server, SourceInfo info) {}
 
         void lost(String why);
     }
@@ -93,6 +103,11 @@ final class SourceControlConnection {
         private final List<RespValue> replies = new ArrayList<>();
         private long sinceNanos = clock.nanos();
         private int awaited;
+        private SourceQuery query = SourceQuery.BASIC;
+
+        /// The index of the query's first reply in the batch.
+        private int queryAt;
+
         private boolean isOpen;
         private boolean isLoggedIn;
 
@@ -104,8 +119,11 @@ final class SourceControlConnection {
 
         void send(List<List<String>> commands) {
             RespWriter writer = new RespWriter(256);
-            for (List<String> words :
-                    Stream.concat(commands.stream(), INFO.stream()).toList()) {
+            query = listener.nextQuery();
+            queryAt = commands.size();
+            for (List<String> words : Stream.of(commands, query.requests(), INFO)
+                    .flatMap(List::stream)
+                    .toList()) {
                 writer.texts(words);
                 awaited++;
             }
@@ -132,6 +150,11 @@ final class SourceControlConnection {
         }
 
         private void handleReplies() {
+            // A refusal of the query is no refusal of the batch.
+            List<RespValue> identity =
+                    replies.subList(queryAt, queryAt + query.requests().size());
+            SourceServer server = query.parse(identity);
+            identity.clear();
             Optional<String> refusal = firstError();
             boolean isRefused = replies.getLast() instanceof RespValue.Failure || (!isLoggedIn && isLoginRefused());
             if (isRefused) {
@@ -148,6 +171,7 @@ final class SourceControlConnection {
             isLoggedIn = true;
             replies.clear();
             awaited = 0;
+            listener.onIdentity(query, server, info);
             listener.onReply(refusal, info);
         }
 

@@ -52,9 +52,15 @@ public record SourceReport(
     /// @param closed `own` if this import has closed it for writes, `other` if another may have; otherwise empty
     /// @param closedBy the name of its successor; empty if unknown
     /// @param ownFence the `min-replicas-to-write` that would mark it as closed by this import
+    /// @param warning its module settings that make full syncs necessary; empty if there are none
     public record Seen(
-            String closed, String closedBy, Optional<Long> keys, Optional<Long> ownFence, SourceChain chain) {
-        static final Seen NOTHING = new Seen("", "", Optional.empty(), Optional.empty(), SourceChain.EMPTY);
+            String closed,
+            String closedBy,
+            Optional<Long> keys,
+            Optional<Long> ownFence,
+            SourceChain chain,
+            String warning) {
+        static final Seen NOTHING = new Seen("", "", Optional.empty(), Optional.empty(), SourceChain.EMPTY, "");
     }
 
     /// This set's import, cut-over and yield, from the records that are kept with its data.
@@ -81,6 +87,7 @@ public record SourceReport(
         fields.flag("sourceMayFailBack", mayFailBack);
         textUnlessEmpty(fields, "sourceClosed", seen.closed());
         textUnlessEmpty(fields, "sourceClosedBy", seen.closedBy());
+        textUnlessEmpty(fields, "sourceWarning", seen.warning());
         seen.keys().ifPresent(keys -> fields.integer("sourceKeys", keys));
         seen.ownFence().ifPresent(value -> fields.integer("sourceFence", value));
         fields.integer("heldKeys", heldKeys);

@@ -1,6 +1,9 @@
 package io.redisreplicaset.datanode.engine.source;
 
+import io.redisreplicaset.datanode.command.SourceQuery;
 import io.redisreplicaset.datanode.command.client.ClientRegistry;
+import io.redisreplicaset.datanode.command.client.SourceServer;
+import io.redisreplicaset.datanode.command.family.AllCommands;
 import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.engine.limits.Reservations;
 import io.redisreplicaset.datanode.engine.port.Environment;
@@ -40,6 +43,7 @@ final class SourceSession implements SourceControlConnection.Listener {
     private final UpstreamFollower follower;
     private final SourceControlConnection control;
     private final SourceLag lag;
+    private final SourceDialect dialect = new SourceDialect(AllCommands.table());
     private final SourceWatch watch = new SourceWatch();
     private final Deque<List<String>> cleanupCommands = new ArrayDeque<>();
     private Optional<SourceInfo> info = Optional.empty();
@@ -66,7 +70,8 @@ final class SourceSession implements SourceControlConnection.Listener {
         this.member = member;
         this.access = access;
         this.journal = new HandoverJournal(env, dataset.runtimeState().handover(), member);
-        this.sink = new SourceSink(env.log(), dataset, writePath.stream(), ports, member, journal, access, () -> info);
+        this.sink = new SourceSink(
+                env.log(), dataset, writePath.stream(), ports, member, journal, access, dialect, () -> info);
         this.follower = new UpstreamFollower(
                 env,
                 stats,
@@ -117,11 +122,27 @@ final class SourceSession implements SourceControlConnection.Listener {
             leave();
         }
         if (!isLeaving) {
+            resyncIfInDoubt();
             follow(nowNanos);
             member.side().position().ifPresent(lag::recordAppliedPosition);
-            cutover.filter(attempt -> !awaitsSave(attempt)).ifPresent(attempt -> step(attempt, nowNanos));
+            cutover.filter(attempt -> !awaitsSave(attempt) && !dialect.hasDoubt())
+                    .ifPresent(attempt -> step(attempt, nowNanos));
         }
         sendControlCommands(nowNanos);
+    }
+
+    /// Replaces the data if a command that was applied may have meant something else on the source. Nothing may be
+    /// added to the stream during a switchover's pause.
+    private void resyncIfInDoubt() {
+        if (!member.side().isPaused()) {
+            dialect.takeDoubt().ifPresent(why -> {
+                env.log().warning("The source " + access + " needs another full sync, because " + why);
+                follower.unfollow();
+                if (member.side().isRelaying()) {
+                    sink.failed(false);
+                }
+            });
+        }
     }
 
     private void follow(long nowNanos) {
@@ -141,10 +162,14 @@ final class SourceSession implements SourceControlConnection.Listener {
         } else if (isLeaving && (control.isIdle() || !controlError.isEmpty())) {
             close();
             return;
-        } else if (control.isIdle() && !isIn(Cutover.Stage.HOLDING) && nowNanos - askedAtNanos >= POLL_PERIOD_NANOS) {
+        } else if (control.isIdle() && isPollDue(nowNanos)) {
             ask(watch.poll(), nowNanos);
         }
         control.maintain(nowNanos);
+    }
+
+    private boolean isPollDue(long nowNanos) {
+        return dialect.isAwaited() || (!isIn(Cutover.Stage.HOLDING) && nowNanos - askedAtNanos >= POLL_PERIOD_NANOS);
     }
 
     private boolean isIn(Cutover.Stage stage) {
@@ -161,6 +186,17 @@ final class SourceSession implements SourceControlConnection.Listener {
                 .filter(nanos -> nanos > 0)
                 .orElse(Long.MAX_VALUE);
         return Math.min(untilNextRequest, follower.nanosUntilNextRun(nowNanos));
+    }
+
+    @Override
+    public SourceQuery nextQuery() {
+        return dialect.nextQuery();
+    }
+
+    @Override
+    public void onIdentity(SourceQuery asked, SourceServer server, SourceInfo reported) {
+        dialect.answered(
+                asked, server, reported.end().id(), member.side().position().map(SourcePosition::id));
     }
 
     @Override
@@ -184,6 +220,7 @@ final class SourceSession implements SourceControlConnection.Listener {
     public void lost(String why) {
         controlError = why;
         watch.lost();
+        dialect.lost();
         info = Optional.empty();
         cutover.ifPresent(attempt -> attempt.lost(why, env.clock().nanos()));
     }
@@ -273,7 +310,8 @@ final class SourceSession implements SourceControlConnection.Listener {
                 closure instanceof Closure.Yielded(Successor successor) ? successor.name() : "",
                 watch.keys(),
                 Optional.of(identity.fenceValue()),
-                chain());
+                chain(),
+                String.join(". ", dialect.settingMismatches()));
     }
 
     private String whoseClosure(Closure closure, ImportIdentity identity) {

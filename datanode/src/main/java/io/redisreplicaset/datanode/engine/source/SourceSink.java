@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.engine.source;
 
 import io.redisreplicaset.datanode.buffer.Chunks;
+import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.engine.port.NodeLog;
 import io.redisreplicaset.datanode.engine.port.ReplicationPosition;
 import io.redisreplicaset.datanode.engine.replica.FullSyncListener;
@@ -18,6 +19,7 @@ import io.redisreplicaset.datanode.replication.ReplicationId;
 import io.redisreplicaset.datanode.replication.ReplicationStream;
 import io.redisreplicaset.datanode.replication.SnapshotFraming;
 import io.redisreplicaset.datanode.replication.replica.HandshakeParameters;
+import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.source.FullSyncPolicy;
 import io.redisreplicaset.datanode.source.SourceAccess;
 import io.redisreplicaset.datanode.source.SourceInfo;
@@ -30,7 +32,7 @@ import java.util.function.Supplier;
 /// lasts for one epoch.
 ///
 /// The external server's writes are forwarded unchanged, so replicas, the AOF and quorums treat them like any other
-/// write.
+/// write. A command that may mean something else here is refused instead: see [SourceDialect].
 ///
 /// A full sync is loaded into a temporary keyspace and swapped in. The master then takes a new replication ID, which
 /// makes its replicas do a full sync too. It continues at a higher offset, so that a failover prefers replicas that
@@ -44,6 +46,7 @@ final class SourceSink implements ReplicationSink {
     private final HandoverJournal journal;
     private final SourceAccess access;
     private final Supplier<Optional<SourceInfo>> info;
+    private final SourceDialect dialect;
     private final long epoch;
     private String warning = "";
     private Optional<Refusal> refusal = Optional.empty();
@@ -63,6 +66,7 @@ final class SourceSink implements ReplicationSink {
             SourcePorts.Member member,
             HandoverJournal journal,
             SourceAccess access,
+            SourceDialect dialect,
             Supplier<Optional<SourceInfo>> info) {
         this.log = log;
         this.dataset = dataset;
@@ -71,6 +75,7 @@ final class SourceSink implements ReplicationSink {
         this.member = member;
         this.journal = journal;
         this.access = access;
+        this.dialect = dialect;
         this.info = info;
         this.epoch = member.side().masterEpoch();
     }
@@ -202,6 +207,7 @@ final class SourceSink implements ReplicationSink {
             journal.fullSyncLoaded(importId, access);
             database(facts.position().map(ReplicationPosition::streamDatabase).orElse(0));
             member.applyEffects(member.side().reached(position));
+            dialect.linkedTo(position.id());
             member.history().onFullSyncLoaded();
         }
 
@@ -226,11 +232,12 @@ final class SourceSink implements ReplicationSink {
         if (id.isPresent() && isCurrent()) {
             member.applyEffects(member.side().reached(new SourcePosition(id.get(), offset())));
         }
+        member.side().position().ifPresent(position -> dialect.linkedTo(position.id()));
     }
 
     @Override
     public boolean holdsStream() {
-        return !isCurrent() || member.side().isPaused();
+        return !isCurrent() || member.side().isPaused() || dialect.isAwaited();
     }
 
     @Override
@@ -246,6 +253,11 @@ final class SourceSink implements ReplicationSink {
     @Override
     public boolean mayContinueWith(String marker) {
         return true;
+    }
+
+    @Override
+    public Optional<String> commandRefusal(Client upstream, Request request) {
+        return dialect.refusal(upstream, request);
     }
 
     @Override

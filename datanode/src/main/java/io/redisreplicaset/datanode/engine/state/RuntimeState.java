@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.engine.state;
 
+import io.redisreplicaset.datanode.modules.LeftBehind;
 import io.redisreplicaset.datanode.script.ScriptEngine;
 import io.redisreplicaset.datanode.script.ScriptSources;
 import io.redisreplicaset.datanode.script.ScriptSources.Source;
@@ -41,6 +42,18 @@ public final class RuntimeState {
     private Optional<byte[]> typesRecord = Optional.empty();
 
     private final Map<String, byte[]> handover = new HashMap<>();
+
+    private final LeftBehind leftBehind = new LeftBehind();
+    private Optional<byte[]> leftBehindRecord = Optional.empty();
+
+    /// The module state in the RDB that this state was read from, for the [LeftBehindRecord].
+    public LeftBehind leftBehind() {
+        return leftBehind;
+    }
+
+    Optional<byte[]> leftBehindRecord() {
+        return leftBehindRecord;
+    }
 
     /// The records of the RDB that this state was read from, for the [HandoverRecords].
     Map<String, byte[]> handover() {
@@ -86,6 +99,7 @@ public final class RuntimeState {
             case SCRIPT_FLUSH -> scripts.clear();
             case ForkRecord.NAME -> forkRecord = Optional.of(value);
             case TypesRecord.NAME -> typesRecord = Optional.of(value);
+            case LeftBehindRecord.NAME -> leftBehindRecord = Optional.of(value);
             case SlotRecord.NAME -> slotRecord = Optional.of(value);
             case HandoverRecords.YIELD, HandoverRecords.TAKEOVER, HandoverRecords.SUCCESSOR, HandoverRecords.IMPORT ->
                 handover.put(name, value);

@@ -9,6 +9,7 @@ import io.redisreplicaset.datanode.engine.port.Clock;
 import io.redisreplicaset.datanode.engine.port.NodeLog;
 import io.redisreplicaset.datanode.engine.propagation.Propagation;
 import io.redisreplicaset.datanode.engine.state.RuntimeState.EventsOverride;
+import io.redisreplicaset.datanode.modules.SearchCommand;
 import io.redisreplicaset.datanode.persistence.rdb.RdbWriter;
 import io.redisreplicaset.datanode.script.ScriptSources;
 import io.redisreplicaset.datanode.script.ScriptSources.Source;
@@ -42,6 +43,7 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
     private final SlotRecordStore slotRecord;
     private final HandoverRecords handover;
     private final ForkRecord forkRecord;
+    private final LeftBehindRecord leftBehind;
     private final TypesRecord typesRecord;
     private RuntimeState state = new RuntimeState();
     private boolean isMember;
@@ -66,6 +68,7 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
         this.slotRecord = new SlotRecordStore(settings, log);
         this.handover = new HandoverRecords(settings, propagation);
         this.forkRecord = new ForkRecord(propagation);
+        this.leftBehind = new LeftBehindRecord(settings, log);
         this.typesRecord = new TypesRecord(settings, propagation);
     }
 
@@ -79,6 +82,10 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
 
     public TypesRecord typesRecord() {
         return typesRecord;
+    }
+
+    public LeftBehindRecord leftBehind() {
+        return leftBehind;
     }
 
     public SlotRecordStore slotRecord() {
@@ -325,6 +332,13 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
         }
     }
 
+    @Override
+    public void searchCommandSkipped(SearchCommand command, Invocation in) {
+        leftBehind.apply(command, in.request(), in.database().index());
+        // A restart replays the AOF, and must arrive at the same list.
+        in.propagateAnyway();
+    }
+
     /// Writes the cached scripts and `notify-keyspace-events` as RDB aux fields. They can be large, so they must
     /// come last: a replica looks for the other aux fields only in the first 64 KiB.
     public void write(RdbWriter writer) {
@@ -334,6 +348,7 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
         if (isMember) {
             typesRecord.write(writer);
         }
+        leftBehind.write(writer);
         state.forEachRecord(writer::aux);
     }
 
@@ -341,6 +356,7 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
     /// set was dropped.
     public void replace(RuntimeState loaded) {
         slotRecord.replace(loaded.slotRecord());
+        leftBehind.replace(loaded.leftBehind(), loaded.leftBehindRecord());
         if (isMember) {
             Optional<String> before = override();
             state = loaded;

@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.persistence.rdb;
 
+import io.redisreplicaset.datanode.modules.AbsentFeature;
 import io.redisreplicaset.datanode.persistence.rdb.RdbInput.Token;
 import java.util.EnumMap;
 import java.util.Map;
@@ -19,7 +20,6 @@ final class EntryRecord implements RdbRecord {
     private final Map<RdbType, ValueDecoder> decoders = new EnumMap<>(RdbType.class);
     private final RdbString key = new RdbString();
     private byte[] keyBuffer = new byte[64];
-    private boolean hasModuleMetadata;
     private @Nullable RdbRecord value;
 
     EntryRecord(RdbVisitor visitor) {
@@ -33,11 +33,6 @@ final class EntryRecord implements RdbRecord {
     /// Sets the expiry time of the next entry only.
     void expireAt(long unixMillis) {
         expireAtMillis = unixMillis;
-    }
-
-    /// Notes that module metadata of the next entry was skipped.
-    void moduleMetadata() {
-        hasModuleMetadata = true;
     }
 
     /// Sets the next value's type from its RDB type byte.
@@ -62,10 +57,6 @@ final class EntryRecord implements RdbRecord {
             return present.take(in);
         }
         keyBuffer = key.copyOf(in.string(), keyBuffer);
-        if (hasModuleMetadata) {
-            hasModuleMetadata = false;
-            visitor.skipped("the module metadata of " + describe(database, key));
-        }
         present = valueRecord();
         expireAtMillis = RdbVisitor.NEVER;
         value = present;
@@ -93,7 +84,7 @@ final class EntryRecord implements RdbRecord {
     /// Returns the record that skips an unsupported value, if its end can be found and the visitor allows it.
     private RdbRecord skip(RdbType unsupported) throws RdbFormatException {
         if (unsupported == RdbType.ARRAY) {
-            visitor.unsupported(refusal("an array"));
+            visitor.unsupported(refusal("an array, but " + AbsentFeature.ARRAYS.refusal()));
             return new ArrayRecord();
         }
         throw refusal("a " + unsupported.typeName());

@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.persistence.rdb;
 
+import io.redisreplicaset.datanode.modules.AbsentFeature;
 import io.redisreplicaset.datanode.persistence.rdb.RdbInput.Token;
 import io.redisreplicaset.datanode.value.ExtendedType;
 import io.redisreplicaset.datanode.value.ExtendedTypes;
@@ -68,7 +69,10 @@ final class ExtendedDecoder extends ValueDecoder {
     private void beginValue(ModuleId id) throws RdbFormatException {
         ExtendedType type = ExtendedTypes.named(id.name());
         if (type == null) {
-            skip(ValueFormats.EXPECTED_TYPE, "a module value of '" + id.name() + "'");
+            String why = AbsentFeature.ofType(id.name())
+                    .map(feature -> ", but " + feature.refusal())
+                    .orElse("");
+            skip(ValueFormats.EXPECTED_TYPE, "a module value of '" + id.name() + "'" + why);
         } else {
             typeName = type.displayName();
             value = visitor.extended(database, key, type, id.version(), expireAtMillis);

@@ -1,39 +1,54 @@
 package io.redisreplicaset.datanode.persistence.rdb;
 
+import io.redisreplicaset.datanode.modules.AuxField;
 import io.redisreplicaset.datanode.persistence.rdb.RdbInput.Token;
+import java.nio.ByteBuffer;
+import java.util.function.Consumer;
 
-/// Skips the values that a module has written. Each is tagged with its type, so the module is not needed.
+/// Reads the fields that a module has written outside a key's value. Each has a tag, so the module is not needed.
 final class ModuleValues implements RdbRecord {
-    private static final int VALUE_END = 0;
-    private static final int VALUE_SIGNED = 1;
-    private static final int VALUE_UNSIGNED = 2;
-    private static final int VALUE_FLOAT = 3;
-    private static final int VALUE_DOUBLE = 4;
-    private static final int VALUE_STRING = 5;
+    private enum Phase {
+        TAG,
+        FIELD,
+        REST_OF_STRING
+    }
 
-    private boolean isAtTag;
+    private final Consumer<AuxField> listener;
+    private Phase phase = Phase.TAG;
+    private ModuleField field = ModuleField.END;
+
+    ModuleValues(Consumer<AuxField> listener) {
+        this.listener = listener;
+    }
 
     @Override
     public Token begin() {
-        isAtTag = true;
+        phase = Phase.TAG;
         return Token.LENGTH;
     }
 
     @Override
     public Token take(RdbInput in) throws RdbFormatException {
-        if (!isAtTag) {
-            return begin();
+        if (phase == Phase.TAG) {
+            field = ModuleField.of(in);
+            phase = Phase.FIELD;
+            return field.content();
         }
-        isAtTag = false;
-        return switch (Math.clamp(in.number(), -1, Integer.MAX_VALUE)) {
-            case VALUE_END -> Token.END;
-            case VALUE_SIGNED, VALUE_UNSIGNED -> Token.LENGTH;
-            case VALUE_FLOAT -> Token.FIXED_4;
-            case VALUE_DOUBLE -> Token.FIXED_8;
-            case VALUE_STRING -> Token.STRING;
-            default ->
-                throw new RdbFormatException(
-                        in.offset() - 1, "a module value type from 0 to 5", Long.toUnsignedString(in.number()));
+        if (phase == Phase.FIELD) {
+            listener.accept(content(in));
+        }
+        phase = Phase.REST_OF_STRING;
+        return in.isLastPart() ? begin() : field.content();
+    }
+
+    private AuxField content(RdbInput in) {
+        return switch (field) {
+            case SIGNED, UNSIGNED, END -> new AuxField.Int(in.number());
+            case FLOAT, DOUBLE -> new AuxField.Real();
+            case STRING -> {
+                RdbString text = in.string();
+                yield new AuxField.Text(ByteBuffer.wrap(text.array(), text.offset(), text.length()));
+            }
         };
     }
 }

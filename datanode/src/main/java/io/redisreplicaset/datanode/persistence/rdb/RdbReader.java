@@ -50,8 +50,8 @@ public final class RdbReader {
     private final EntryRecord entry;
     private final AuxRecord aux;
     private final LibraryRecord library;
-    private final ModuleRecord moduleAux;
-    private final KeyMetadataRecord keyMetadata = new KeyMetadataRecord();
+    private final ModuleAuxRecord moduleAux;
+    private final KeyMetadataRecord keyMetadata;
     private final NumbersRecord database = new NumbersRecord(Token.LENGTH, 1, this::select);
     private final NumbersRecord sizes;
     private final NumbersRecord expireSeconds;
@@ -76,7 +76,8 @@ public final class RdbReader {
         this.checksChecksum = checksChecksum;
         this.entry = new EntryRecord(visitor);
         this.aux = new AuxRecord(visitor);
-        this.moduleAux = new ModuleRecord(name -> visitor.skipped("auxiliary data of module '" + name + "'"));
+        this.moduleAux = new ModuleAuxRecord(visitor);
+        this.keyMetadata = new KeyMetadataRecord(visitor);
         this.library = new LibraryRecord(visitor::library);
         this.sizes = new NumbersRecord(Token.LENGTH, 2, numbers -> visitor.sizes(numbers[0], numbers[1]));
         this.expireSeconds =
@@ -215,7 +216,6 @@ public final class RdbReader {
                 if (version < FIRST_VERSION_WITH_KEY_METADATA || version == VALKEY_VERSION) {
                     throw unsupported("the state of a cluster's slot import", offset);
                 }
-                entry.moduleMetadata();
                 yield keyMetadata;
             }
             default -> {

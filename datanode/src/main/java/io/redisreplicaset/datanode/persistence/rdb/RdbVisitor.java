@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.persistence.rdb;
 
+import io.redisreplicaset.datanode.modules.ModuleState;
 import io.redisreplicaset.datanode.value.ExtendedType;
 import io.redisreplicaset.datanode.value.StreamId;
 import io.redisreplicaset.datanode.value.extended.FieldSink;
@@ -36,8 +37,8 @@ public interface RdbVisitor {
     /// Called before a long element is assembled on the heap. It may throw to refuse that.
     default void reserveHeap(long bytes) {}
 
-    /// Reports metadata that this server cannot keep. No key or element is lost with it.
-    default void skipped(String what) {}
+    /// Reports a module's state that this server cannot keep. No key or element is lost with it.
+    default void leftBehind(ModuleState state) {}
 
     /// Reports a key of an unsupported type, or an extended value that is invalid. The parser skips the key if this
     /// method returns.

@@ -66,14 +66,26 @@ final class ImportUnderTest {
 
     /// Completes a full sync: the set holds the source's key `k` at offset 100, and both connections are idle.
     void follow() {
+        follow(FakeUpstream.snapshotWith("k"));
+    }
+
+    /// @param snapshot an RDB with one byte per character
+    void follow(String snapshot) {
         sourceCommand("BEGIN");
         link(ACCESS);
         line().opens();
         answer(); // the login
         answer(); // the first once-per-second INFO poll
         stream().completesHandshake();
-        stream().sendsFullSync(id, offset, "k");
+        stream().sends("+FULLRESYNC " + id + " " + offset + "\r\n$" + snapshot.length() + "\r\n" + snapshot);
         assertThat(stream().takeRequests()).containsExactly("REPLCONF ACK 100");
+    }
+
+    /// Sets what the source says about itself and its one module.
+    void runs(String infoServer, String module, int version) {
+        String modules = "module:name=" + module + ",ver=" + version + ",api=1";
+        answers.put("INFO server", "$" + infoServer.length() + "\r\n" + infoServer);
+        answers.put("INFO modules", "$" + modules.length() + "\r\n" + modules);
     }
 
     FakeUpstream stream() {

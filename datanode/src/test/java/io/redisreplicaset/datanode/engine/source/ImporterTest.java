@@ -81,7 +81,13 @@ final class ImporterTest {
 
         assertThat(source.stream().remoteAddress()).isEqualTo("source.example:6380");
         assertThat(source.line().takeRequests())
-                .containsExactly("AUTH copier secret", "INFO keyspace", "INFO replicaset", "INFO replication");
+                .containsExactly(
+                        "AUTH copier secret",
+                        "INFO server",
+                        "INFO modules",
+                        "INFO keyspace",
+                        "INFO replicaset",
+                        "INFO replication");
         assertThat(source.stream().takeRequests())
                 .startsWith("PING", "AUTH copier secret", "REPLCONF listening-port 0");
     }

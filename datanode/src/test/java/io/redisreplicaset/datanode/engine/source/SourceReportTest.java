@@ -16,7 +16,7 @@ final class SourceReportTest {
 
     /// What a standby of `master` reads in its INFO, if `master` itself has that chain.
     private static SourceChain chainBehind(ReplicationId master, SourceChain chain) {
-        var seen = new SourceReport.Seen("", "", Optional.empty(), Optional.empty(), chain);
+        var seen = new SourceReport.Seen("", "", Optional.empty(), Optional.empty(), chain, "");
         var done = new SourceReport.Done("", "", Optional.empty(), Optional.empty());
         var report = new SourceReport(
                 SourceStage.FOLLOWING,

@@ -203,16 +203,22 @@ final class RdbReaderTest {
         assertThat(read.found(0, "k")).isEqualTo(new ReadSnapshot.Found("v", 1));
         assertThat(read.events)
                 .containsExactly(
-                        "database 0", "skipped the module metadata of key 'k' of database 0", "entry", "entry");
+                        "database 0",
+                        "skipped key metadata of module class 'QUFB'",
+                        "skipped key metadata of module class 'QkJC'",
+                        "entry",
+                        "entry");
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "524544495330303134 1C 016B, an array (type 28)",
-        "524544495330303134 07 016B 81BDE72DA2BB1EB400, a module value of 'vectorset' (type 7)",
-        "524544495330303134 1D 016B, an unknown kind of value (type 29)",
-        "56414C4B4559303830 1A 016B, an unknown kind of value (type 26)"
-    })
+    @CsvSource(
+            delimiter = ';',
+            value = {
+                "524544495330303134 1C 016B; an array, but arrays are not supported (type 28)",
+                "524544495330303134 07 016B 81BDE72DA2BB1EB400; a module value of 'vectorset', but vector sets are not supported (type 7)",
+                "524544495330303134 1D 016B; an unknown kind of value (type 29)",
+                "56414C4B4559303830 1A 016B; an unknown kind of value (type 26)"
+            })
     void the_error_for_a_newer_value_type_names_its_key(String hex, String type) {
         assertThatThrownBy(() -> ReadSnapshot.of(bytes(hex))).hasMessageEndingWith("key 'k' of database 0, " + type);
     }

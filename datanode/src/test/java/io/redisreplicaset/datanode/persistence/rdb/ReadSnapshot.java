@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.persistence.rdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.modules.ModuleState;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -82,8 +83,8 @@ final class ReadSnapshot implements RdbVisitor {
     }
 
     @Override
-    public void skipped(String what) {
-        events.add("skipped " + what);
+    public void leftBehind(ModuleState state) {
+        events.add("skipped " + state.describe());
     }
 
     @Override

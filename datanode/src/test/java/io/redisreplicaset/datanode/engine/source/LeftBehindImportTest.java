@@ -1,0 +1,75 @@
+package io.redisreplicaset.datanode.engine.source;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.datanode.engine.replication.FakeReplica;
+import io.redisreplicaset.datanode.server.WiredNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Tests an import from a source with search indexes. The commands are those that RediSearch 2.10 replicates.
+final class LeftBehindImportTest {
+    private final ImportUnderTest source;
+    private final WiredNode node;
+
+    LeftBehindImportTest(@TempDir Path directory) throws IOException {
+        source = new ImportUnderTest(directory);
+        node = source.node;
+        source.follow(Files.readString(Path.of("src/test/resources/rdb/search-2.10-index.rdb"), ISO_8859_1));
+    }
+
+    private void assertLeftBehind(String... entries) {
+        assertThat(node.coordinatorCommand("STATUS"))
+                .contains("\"leftBehind\", [\"" + String.join("\", \"", entries) + "\"]");
+    }
+
+    @Test
+    void the_status_names_the_index_of_the_full_sync_also_after_the_cutover() {
+        assertLeftBehind("search index 'items'");
+
+        source.sourceCommand("FORCE " + node.replicationId().substring(0, 8));
+
+        assertLeftBehind("search index 'items'");
+        assertThat(node.ask("FT.DROPINDEX items")).startsWith("-ERR unknown command");
+    }
+
+    @Test
+    void index_commands_update_the_status_and_reach_the_replicas_without_a_full_sync() {
+        FakeReplica replica = FakeReplica.online(node, 7002);
+
+        source.write("FT._CREATEIFNX new SCHEMA t TEXT", "_FT._ALTERIFNX new SCHEMA ADD x TAG", "FT.DICTADD slang lol");
+        assertThat(node.status("sourceError")).isEmpty();
+        source.write("MULTI", "DEL item:1", "FT._DROPINDEXIFX items _FORCEKEEPDOCS", "EXEC", "SET after 1");
+
+        assertLeftBehind("search index 'new'", "search dictionary 'slang'");
+        assertThat(node.ask("EXISTS item:1 after")).isEqualTo(":1");
+        assertThat(source.stream().isOver()).isFalse();
+        assertThat(replica.stream()).contains("FT._CREATEIFNX new SCHEMA t TEXT", "SET after 1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"FT.DROPINDEX items DD", "_FT.DROP items", "FT.SUGADD words hello 1", "TS.ADD t 1 1"})
+    void a_command_that_changes_keys_in_an_unknown_way_needs_a_full_sync_and_aborts_its_transaction(String command) {
+        source.write("MULTI", "SET partial 1", command, "EXEC");
+        node.advance(100);
+
+        assertThat(node.ask("GET partial")).isEqualTo("nil");
+        assertThat(node.status("sourceError")).containsIgnoringCase(command.split(" ", 2)[0]);
+        assertThat(source.acceptStream()).isEqualTo("PSYNC ? -1");
+    }
+
+    @Test
+    void another_full_sync_replaces_the_list() {
+        source.stream().closes();
+        source.acceptStream();
+        source.stream().sendsFullSync(source.id, source.offset + 1, "k");
+
+        assertThat(node.coordinatorCommand("STATUS")).doesNotContain("leftBehind");
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.redisreplicaset.datanode.modules;
+
+import org.jspecify.annotations.NullMarked;
