@@ -3664,6 +3664,14 @@ spec:
                     - CutOver
                     - Import
                     type: string
+                  leftBehind:
+                    description: "The search indexes and other module state that the original has, and the set lacks. No key is missing because of them."
+                    items:
+                      maxLength: 400
+                      type: string
+                    maxItems: 101
+                    type: array
+                    x-kubernetes-list-type: atomic
                   position:
                     description: "The data's position in the original replication stream, as replication-id:offset."
                     maxLength: 64

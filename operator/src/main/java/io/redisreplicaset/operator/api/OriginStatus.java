@@ -9,6 +9,9 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Size;
 import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// `status.origin`: the last restore, import or cut-over that gave a set its data. It comes from a record of what was
@@ -43,15 +46,45 @@ public record OriginStatus(
 
         @JsonPropertyDescription("For a restore, the spec.bootstrap that was carried out, in words.")
         @Size(max = MAX_TEXT_CHARS)
-        String request) {
+        String request,
+
+        @JsonPropertyDescription(
+                "The search indexes and other module state that the original has, and the set lacks. No key is missing because of them.")
+        @Size(max = MAX_LEFT_BEHIND)
+        List<String> leftBehind) {
     static final int MAX_TEXT_CHARS = 2_048;
     static final int MAX_POSITION_CHARS = 64;
+    static final int MAX_LEFT_BEHIND = 101;
+    static final int MAX_LEFT_BEHIND_CHARS = 400;
+
+    private static final int MAX_LEFT_BEHIND_IN_MESSAGE = 5;
 
     public OriginStatus {
         from = MessageText.abbreviate(from, MAX_TEXT_CHARS);
         position = Absent.orEmpty(position, MAX_POSITION_CHARS);
         warning = MessageText.abbreviate(warning, MAX_TEXT_CHARS);
         request = MessageText.abbreviate(request, MAX_TEXT_CHARS);
+        leftBehind = bounded(Absent.orEmpty(leftBehind));
+    }
+
+    /// An origin without module state.
+    public OriginStatus(
+            @Nullable OriginKind kind,
+            String from,
+            String position,
+            @Nullable Instant time,
+            @Nullable Long keys,
+            String warning,
+            String request) {
+        this(kind, from, position, time, keys, warning, request, List.of());
+    }
+
+    private static List<String> bounded(List<String> entries) {
+        Stream<String> texts = entries.stream().map(entry -> Absent.orEmpty(entry, MAX_LEFT_BEHIND_CHARS));
+        return entries.size() <= MAX_LEFT_BEHIND
+                ? texts.toList()
+                : Stream.concat(texts.limit(MAX_LEFT_BEHIND - 1), Stream.of("more that are not listed"))
+                        .toList();
     }
 
     /// An origin that no `spec.bootstrap` asked for.
@@ -71,12 +104,31 @@ public record OriginStatus(
     }
 
     public OriginStatus withKeys(long count) {
-        return new OriginStatus(kind, from, position, time, count, warning, request);
+        return new OriginStatus(kind, from, position, time, count, warning, request, leftBehind);
     }
 
     /// Returns a copy with one more sentence in its warning.
     public OriginStatus withWarning(String sentence) {
-        return new OriginStatus(kind, from, position, time, keys, (warning + " " + sentence).strip(), request);
+        return new OriginStatus(
+                kind, from, position, time, keys, (warning + " " + sentence).strip(), request, leftBehind);
+    }
+
+    public OriginStatus withLeftBehind(List<String> entries) {
+        return new OriginStatus(kind, from, position, time, keys, warning, request, entries);
+    }
+
+    /// Names the first entries of [#leftBehind], without a final period. Empty if there are none.
+    public Optional<String> leftBehindSentence() {
+        int named = Math.min(leftBehind.size(), MAX_LEFT_BEHIND_IN_MESSAGE);
+        String rest = named < leftBehind.size() ? ", and the rest of status.origin.leftBehind" : "";
+        return Optional.of("Left behind, because data nodes lack the module: "
+                        + String.join(", ", leftBehind.subList(0, named)) + rest)
+                .filter(_ -> named > 0);
+    }
+
+    /// The warning and the module state that was left behind, as whole sentences. Empty if there is neither.
+    public String caveats() {
+        return (warning + leftBehindSentence().map(text -> " " + text + ".").orElse("")).strip();
     }
 
     /// Describes the origin without its position and warning, such as "Restored from the backup a.rdb as of

@@ -139,6 +139,10 @@ public enum Reason {
             "SourceRefused",
             Severity.WARNING,
             "Attaching or detaching the source could lose data, and needs approval."),
+    MODULE_STATE_DROPPED(
+            "ModuleStateDropped",
+            Severity.WARNING,
+            "An import or a restore leaves search indexes or other module state behind."),
     CUTOVER_COMPLETED(
             "CutoverCompleted", Severity.NORMAL, "The writes have moved from a source to the set that followed it."),
     CUTOVER_FAILED("CutoverFailed", Severity.WARNING, "The cut-over was aborted; no write was lost."),

@@ -49,7 +49,7 @@ public final class RestoreReport {
     /// The condition of a set that has started. It uses `wanted` only to refuse it.
     static SetCondition completed(
             HasMetadata set, Optional<OriginStatus> origin, @Nullable BootstrapSpec wanted, Instant now) {
-        String message = origin.map(done -> Stream.of(done.warning(), refusal(done, wanted))
+        String message = origin.map(done -> Stream.of(done.caveats(), refusal(done, wanted))
                         .filter(note -> !note.isEmpty())
                         .reduce(done.sentence() + ".", (text, note) -> text + " " + note))
                 .orElse("The set has started, but no record says what it was restored from.");
@@ -90,6 +90,9 @@ public final class RestoreReport {
                     .map(OriginStatus::warning)
                     .filter(warning -> next.holds() && !warning.isEmpty())
                     .ifPresent(warning -> events.add(Action.emit(Reason.RESTORE_INCOMPLETE, warning)));
+            origin(after)
+                    .flatMap(OriginStatus::leftBehindSentence)
+                    .ifPresent(text -> events.add(Action.emit(Reason.MODULE_STATE_DROPPED, text)));
         }
         int refusalAt = next.message().indexOf(REFUSAL);
         if (refusalAt >= 0) {

@@ -60,7 +60,9 @@ public record SetRestore(
                     .build();
         }
         if (hasStarted() && master.filter(SetRestore::hasCheckedKeys).isPresent()) {
-            Optional<OriginStatus> checked = origin.map(this::checked);
+            Optional<OriginStatus> checked = origin.map(this::checked)
+                    .map(done -> done.withLeftBehind(
+                            master.orElseThrow().source().record().leftBehind()));
             return with(checked, RestoreReport.completed(set, checked, wanted, now));
         }
         return with(

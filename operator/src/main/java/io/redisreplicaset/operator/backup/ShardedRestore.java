@@ -134,7 +134,18 @@ public record ShardedRestore(RedisShardedSet set, List<RedisReplicaSet> shards, 
         String warnings = shardsByWarning.entrySet().stream()
                 .map(each -> each.getValue() + ": " + each.getKey())
                 .collect(Collectors.joining(" "));
-        return new OriginStatus(first.kind(), first.from(), "", first.time(), keys, warnings, first.request());
+        return new OriginStatus(
+                first.kind(),
+                first.from(),
+                "",
+                first.time(),
+                keys,
+                warnings,
+                first.request(),
+                origins()
+                        .flatMap(origin -> origin.leftBehind().stream())
+                        .distinct()
+                        .toList());
     }
 
     private boolean isUnfinished() {

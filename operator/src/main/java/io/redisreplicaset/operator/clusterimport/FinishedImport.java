@@ -23,7 +23,8 @@ final class FinishedImport {
             return refusing(view, "The set already has its slots, and " + ONLY_NEW);
         }
         Optional<OriginStatus> origin = SourceOrigin.address(view.origin(), OriginKind.IMPORT)
-                .map(from -> SourceOrigin.cutOver(from, "", CutoverMode.of(stored.cutover()), view.now()));
+                .map(from -> SourceOrigin.cutOver(from, "", CutoverMode.of(stored.cutover()), view.now())
+                        .withLeftBehind(view.leftBehind()));
         Optional<String> from = SourceOrigin.address(origin.or(view::origin), OriginKind.CUT_OVER);
         String done = "The set was cut over" + from.map(" from "::concat).orElse("");
         // The cut-over is reported first, even if spec.source has changed meanwhile.
@@ -34,8 +35,12 @@ final class FinishedImport {
         if (another.isPresent()) {
             return refusing(view, done + ". It does not follow " + another.get() + ", because " + ONLY_NEW);
         }
-        ImportPlan plan =
-                report(stored, SourceState.CUT_OVER, origin, done + ": " + outcome(stored) + ". Remove spec.source");
+        ImportPlan plan = report(
+                stored,
+                SourceState.CUT_OVER,
+                origin,
+                done + ": " + outcome(stored) + SourceOrigin.leftBehind(origin.or(view::origin))
+                        + ". Remove spec.source");
         return view.desired().cutover().isEmpty() ? plan : plan.withdrawing(DesiredSource.CUTOVER, Optional.empty());
     }
 

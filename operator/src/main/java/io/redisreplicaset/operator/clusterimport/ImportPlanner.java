@@ -74,7 +74,8 @@ public final class ImportPlanner {
         ImportProgress progress = obstacle.or(() -> ImportProgress.closedSource(view))
                 .orElseGet(() -> new ImportProgress(
                         SourceState.FOLLOWING,
-                        "The shards follow all masters of the source, and serve after the cut-over"));
+                        "The shards follow all masters of the source, and serve after the cut-over"
+                                + SourceOrigin.leftBehind(view.origin()) + view.warning()));
         return report(progress, "")
                 .ordering(orders(shard -> shard.report().cutover() != SourceReport.Cutover.NONE, _ -> CANCEL));
     }
@@ -273,7 +274,7 @@ public final class ImportPlanner {
                 .filter(_ -> hasLag
                         && mirrorsSource()
                         && view.survey().filter(SourceSurvey::isNamedNodeUp).isPresent())
-                .map(named -> SourceOrigin.imported(named.address()));
+                .map(named -> SourceOrigin.imported(named.address()).withLeftBehind(view.leftBehind()));
         return new ImportPlan(
                 status, origin, progress.message(), Optional.of(Kind.READ), Map.of(), Optional.empty(), false);
     }

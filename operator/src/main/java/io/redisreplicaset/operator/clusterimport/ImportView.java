@@ -15,6 +15,7 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The input of one decision about an import.
 ///
@@ -72,5 +73,25 @@ public record ImportView(
                 .mapToLong(shard -> shard.report().lagSeconds())
                 .max()
                 .orElse(0);
+    }
+
+    /// The module state that any master of the source has. While a shard is silent, none is taken off the list.
+    List<String> leftBehind() {
+        Stream<String> reported =
+                new TreeMap<>(shards).values().stream().flatMap(shard -> shard.report().record().leftBehind().stream());
+        Stream<String> stored =
+                origin.filter(_ -> !silent.isEmpty()).stream().flatMap(known -> known.leftBehind().stream());
+        return Stream.concat(stored, reported).distinct().toList();
+    }
+
+    /// The first shard's warning about its master's settings, to append to a sentence; empty if there is none.
+    String warning() {
+        return new TreeMap<>(shards)
+                .values().stream()
+                        .map(shard -> shard.report().outlook().warning())
+                        .filter(warning -> !warning.isEmpty())
+                        .findFirst()
+                        .map(". Warning: "::concat)
+                        .orElse("");
     }
 }

@@ -48,7 +48,8 @@ final class SourceReportReader {
                 map.text("importedFrom", ""),
                 map.text("cutoverDone", ""),
                 map.has("cutoverReplid") ? map.text("cutoverReplid") + ":" + map.integer("cutoverOffset", 0) : "",
-                map.text("successorName", ""));
+                map.text("successorName", ""),
+                map.has("leftBehind") ? map.texts("leftBehind") : List.of());
     }
 
     /// @param countsKeys false while the counts change with every replicated write
@@ -60,7 +61,8 @@ final class SourceReportReader {
                 countsKeys && map.has("sourceKeys")
                         ? OptionalLong.of(leadingDigits(map.integer("sourceKeys")))
                         : OptionalLong.empty(),
-                map.text("commitObstacle", ""));
+                map.text("commitObstacle", ""),
+                map.text("sourceWarning", ""));
     }
 
     private static long leadingDigits(long keys) {

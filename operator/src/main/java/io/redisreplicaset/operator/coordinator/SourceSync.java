@@ -9,6 +9,7 @@ import io.redisreplicaset.operator.source.SavedCutover;
 import io.redisreplicaset.operator.source.SourceAccess;
 import io.redisreplicaset.operator.source.SourceEvents;
 import io.redisreplicaset.operator.source.SourceMemory;
+import io.redisreplicaset.operator.source.SourceOrigin;
 import io.redisreplicaset.operator.source.SourcePlan;
 import io.redisreplicaset.operator.source.SourcePlanner;
 import io.redisreplicaset.operator.source.SourceStatusReport;
@@ -96,6 +97,7 @@ public final class SourceSync {
         statusReport
                 .flatMap(present -> events.next(before, desired, present, view.now()))
                 .ifPresent(runtime::emit);
+        SourceOrigin.newlyLeftBehind(before.origin(), memory.origin()).ifPresent(runtime::emit);
         return new Result(describe(statusReport, before, memory, view.now(), generation), usedUp);
     }
 

@@ -44,7 +44,7 @@ record CutoverRequest(ImportingSet before, CutoverMode mode) {
                 .map(origin -> "Nothing was done now, because the set was cut over earlier"
                         + (origin.time() == null ? "" : ", at " + origin.time())
                         + ", and has imported nothing since. "
-                        + (origin.warning().isEmpty() ? "" : origin.warning() + " ")
+                        + (origin.caveats().isEmpty() ? "" : origin.caveats() + " ")
                         + "The source was not checked now");
     }
 
@@ -93,7 +93,7 @@ record CutoverRequest(ImportingSet before, CutoverMode mode) {
         }
         // Without spec.source, status.source is cleared right after the cut-over.
         boolean neededForce = mode == CutoverMode.FORCED && before.isIn(SourceState.DETACHED, SourceState.DIVERGED);
-        return done.map(origin -> (origin.sentence() + ". " + origin.warning()).strip())
+        return done.map(origin -> (origin.sentence() + ". " + origin.caveats()).strip())
                 .or(() -> Optional.of("The set accepts writes").filter(_ -> neededForce && isInUse(after)));
     }
 

@@ -106,7 +106,7 @@ record LiveRestore(
     private RestoredSet restoreTemporary() throws PluginException, InterruptedException {
         RestoredSet restored = new RestoredSet(temporaries().obtain(point), point, consent.acceptsWarning());
         OriginStatus origin = restored.await(progress);
-        progress.report((restored.set().name() + ": " + origin.sentence() + ". " + origin.warning()).strip());
+        progress.report((restored.set().name() + ": " + origin.sentence() + ". " + origin.caveats()).strip());
         return restored;
     }
 

@@ -102,7 +102,7 @@ record NewSetRestore(TargetSet original, String name, RestorePoint point, Restor
                         each.getMetadata().getName() + ": " + each.getStatus().phaseReason()));
         OriginStatus origin = restored.verify();
         progress.clear(name);
-        progress.report((name + " is ready. " + origin.sentence() + ". " + origin.warning()).strip());
+        progress.report((name + " is ready. " + origin.sentence() + ". " + origin.caveats()).strip());
         progress.report("Applications connect with the Secret " + Names.connectionSecret(name)
                 + ". The set takes no backups until you give it a spec.backup");
     }

@@ -83,6 +83,7 @@ final class StatusText {
         if (!origin.warning().isEmpty()) {
             lines.add("Warning: " + origin.warning());
         }
+        origin.leftBehind().forEach(entry -> lines.add("Left behind: " + entry));
         return lines;
     }
 

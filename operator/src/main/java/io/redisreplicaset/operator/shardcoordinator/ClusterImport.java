@@ -23,6 +23,7 @@ import io.redisreplicaset.operator.sharding.SlotRanges;
 import io.redisreplicaset.operator.source.DesiredSource;
 import io.redisreplicaset.operator.source.SourceAccess;
 import io.redisreplicaset.operator.source.SourceMemory;
+import io.redisreplicaset.operator.source.SourceOrigin;
 import io.redisreplicaset.operator.source.SourceStatusReport;
 import io.redisreplicaset.operator.topology.model.SourceReport;
 import java.io.IOException;
@@ -185,6 +186,9 @@ final class ClusterImport implements AutoCloseable {
             SourceStatusReport.event(stored(set.resource()).state(), plan.state(), plan.message())
                     .ifPresent(runtime::emit);
         }
+        SourceOrigin.newlyLeftBehind(
+                        Optional.ofNullable(set.resource().getStatus().origin()), plan.origin())
+                .ifPresent(runtime::emit);
         if (!plan.status().equals(stored(set.resource()))) {
             wake.run();
         }

@@ -117,7 +117,8 @@ public record SourceMemory(
             case FOLLOWING, TORN ->
                 recordedSource(report)
                         .or(() -> linkedSource(desired, report))
-                        .map(from -> withOrigin(SourceOrigin.imported(from)))
+                        .map(from -> withOrigin(SourceOrigin.imported(from)
+                                .withLeftBehind(report.record().leftBehind())))
                         .orElse(this)
                         .withLastCutoverId(lastCutoverId.filter(id -> !id.equals(importId)));
             case CUT_OVER -> {
@@ -143,8 +144,9 @@ public record SourceMemory(
         }
         return recordedSource(report)
                 .or(this::importedFrom)
-                .map(from -> withOrigin(
-                        SourceOrigin.cutOver(from, report.record().position(), CutoverMode.of(report), time)))
+                .map(from ->
+                        withOrigin(SourceOrigin.cutOver(from, report.record().position(), CutoverMode.of(report), time)
+                                .withLeftBehind(report.record().leftBehind())))
                 .orElseGet(() -> with(successor, origin.filter(last -> last.kind() != OriginKind.CUT_OVER)));
     }
 

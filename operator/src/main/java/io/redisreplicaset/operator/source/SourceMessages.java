@@ -90,7 +90,8 @@ final class SourceMessages {
         String how = report.note().isEmpty() || memory.successor().isPresent() ? "" : ": " + report.note();
         return withoutLag(
                 SourceState.CUT_OVER,
-                done + how + ". Remove spec.source before another import. Keep it only for a set that is to take the"
+                done + how + SourceOrigin.leftBehind(memory.origin())
+                        + ". Remove spec.source before another import. Keep it only for a set that is to take the"
                         + " writes back");
     }
 
@@ -182,9 +183,15 @@ final class SourceMessages {
                     : withLag(SourceState.SOURCE_CLOSED, DataAdvice.forClosedSource(address, report.outlook()));
         }
         return switch (report.cutover()) {
-            case NONE, FAILED -> withLag(SourceState.FOLLOWING, "The set follows " + address + ", and is read-only");
+            case NONE, FAILED ->
+                withLag(SourceState.FOLLOWING, "The set follows " + address + ", and is read-only" + caveats());
             case WAITING, HOLDING, FENCING -> withLag(SourceState.CUTTING_OVER, "The cut-over waits: " + report.note());
         };
+    }
+
+    private String caveats() {
+        String warning = report.outlook().warning();
+        return SourceOrigin.leftBehind(memory.origin()) + (warning.isEmpty() ? "" : ". Warning: " + warning);
     }
 
     /// Why the operator cannot instruct the master; empty if it can.

@@ -2,8 +2,11 @@ package io.redisreplicaset.operator.source;
 
 import io.redisreplicaset.operator.api.OriginKind;
 import io.redisreplicaset.operator.api.OriginStatus;
+import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.topology.model.Action;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +34,25 @@ public final class SourceOrigin {
     /// The source's address, if the origin is of that kind.
     public static Optional<String> address(Optional<OriginStatus> origin, OriginKind kind) {
         return origin.filter(known -> known.kind() == kind).map(OriginStatus::from);
+    }
+
+    /// Returns the text to append to a sentence about an import or a cut-over; empty if nothing is left behind.
+    public static String leftBehind(Optional<OriginStatus> origin) {
+        return origin.filter(known -> !known.isRestore())
+                .flatMap(OriginStatus::leftBehindSentence)
+                .map(". "::concat)
+                .orElse("");
+    }
+
+    /// Returns the Event that names the module state which `after` adds.
+    public static Optional<Action.Emit> newlyLeftBehind(Optional<OriginStatus> before, Optional<OriginStatus> after) {
+        List<String> known = before.map(OriginStatus::leftBehind).orElse(List.of());
+        return after.map(origin -> origin.withLeftBehind(origin.leftBehind().stream()
+                        .filter(entry -> !known.contains(entry))
+                        .toList()))
+                .flatMap(OriginStatus::leftBehindSentence)
+                .map(text -> Action.emit(
+                        Reason.MODULE_STATE_DROPPED, text + ". Applications that use them fail after a cut-over"));
     }
 
     /// Compares two addresses, whose IPv6 hosts may or may not be in brackets.

@@ -50,6 +50,7 @@ final class CrdPostProcessor {
         ownedKeys((ArrayNode) properties.at("/spec/x-kubernetes-validations"));
         schema((ObjectNode) properties.get("status"), RedisReplicaSetStatus.class);
         describe((ObjectNode) properties.get("status"), "The observed state and the failover record.");
+        boundLeftBehind((ObjectNode) properties.get("status"));
         // Default the status, because kstatus treats an object without one as ready.
         ((ObjectNode) properties.get("status")).putObject("default").put("observedGeneration", 0);
         return crd;
@@ -73,6 +74,7 @@ final class CrdPostProcessor {
         ObjectNode status = root.withObject("/properties/status");
         schema(status, RedisShardedSetStatus.class);
         describe(status, "The observed state and the slot assignment.");
+        boundLeftBehind(status);
         status.putObject("default").put("observedGeneration", 0);
         return crd;
     }
@@ -214,6 +216,12 @@ final class CrdPostProcessor {
             case "string" -> putIfAbsent(schema, "maxLength", BORROWED_CHARS);
             default -> {}
         }
+    }
+
+    /// `@Size` bounds a list, but not its items.
+    private static void boundLeftBehind(ObjectNode status) {
+        status.withObject("/properties/origin/properties/leftBehind/items")
+                .put("maxLength", OriginStatus.MAX_LEFT_BEHIND_CHARS);
     }
 
     private static void wholeBounds(ObjectNode schema) {

@@ -315,8 +315,32 @@ final class ImportPlannerTest {
     }
 
     private static ImportShard with(ImportShard shard, Stage stage, String successor, SourceOutlook outlook) {
+        return with(shard, stage, new SourceRecord(true, "", "", "", "", successor), outlook);
+    }
+
+    private static ImportShard leaving(ImportShard shard, String... entries) {
+        var record = new SourceRecord(true, "", "", "", "", "", List.of(entries));
+        return with(shard, shard.report().stage(), record, SourceOutlook.NONE);
+    }
+
+    @Test
+    void the_status_and_the_cutover_name_what_any_shard_leaves_behind() {
+        shards.put(0, leaving(following("a"), "index x"));
+        shards.put(1, leaving(following("b"), "index x", "index y"));
+        after(Kind.READ);
+        assertThat(after(Kind.READ).message()).endsWith("lack the module: index x, index y");
+
+        annotations.put(DesiredSource.CUTOVER, DesiredSource.UNFENCED);
+        after(Kind.READ);
+        shards.put(0, leaving(cutOver(true), "index x", "index z"));
+        shards.put(1, leaving(cutOver(true), "index x", "index y"));
+        slots = ImportView.Slots.SERVED;
+
+        assertThat(after(Kind.READ).message()).contains("was cut over", "index x, index z, index y. Remove");
+    }
+
+    private static ImportShard with(ImportShard shard, Stage stage, SourceRecord record, SourceOutlook outlook) {
         SourceReport old = shard.report();
-        var record = new SourceRecord(true, "", "", "", "", successor);
         var report = new SourceReport(
                 stage,
                 true,

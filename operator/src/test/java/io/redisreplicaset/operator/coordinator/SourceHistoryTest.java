@@ -13,6 +13,7 @@ import io.redisreplicaset.operator.node.StatusMap;
 import io.redisreplicaset.operator.source.DesiredSource;
 import io.redisreplicaset.operator.source.SourceAccess;
 import io.redisreplicaset.operator.source.SourceMemory;
+import io.redisreplicaset.operator.source.SourceOrigin;
 import io.redisreplicaset.operator.source.SourcePlan;
 import io.redisreplicaset.operator.source.SourcePlanner;
 import io.redisreplicaset.operator.source.SourceStatusReport;
@@ -70,6 +71,12 @@ final class SourceHistoryTest {
         List<RespReply> elements = new ArrayList<>();
         all.forEach((name, value) -> {
             elements.add(new RespReply.Bulk(name));
+            if (name.equals("leftBehind")) {
+                elements.add(new RespReply.Sequence(Stream.of(value.split(",", -1))
+                        .<RespReply>map(RespReply.Bulk::new)
+                        .toList()));
+                return;
+            }
             elements.add(
                     value.matches("\\d+")
                             ? new RespReply.IntegerReply(Long.parseLong(value))
@@ -115,6 +122,28 @@ final class SourceHistoryTest {
         source = Optional.of("west");
         reconcile(importOf(importId));
         reconcile(cutOverOf(importId));
+    }
+
+    @Test
+    void what_stays_behind_is_named_while_following_by_the_cutover_and_after_the_import_has_ended()
+            throws StatusMap.MissingField {
+        source = Optional.of("west");
+        reconcile(importOf("one") + ";leftBehind=index a;sourceWarning=another default");
+        assertThat(condition()).startsWith("Following").endsWith("lack the module: index a. Warning: another default");
+        Optional<OriginStatus> following = Optional.ofNullable(status.origin());
+        assertThat(SourceOrigin.newlyLeftBehind(following, following)).isEmpty();
+
+        reconcile(cutOverOf("one") + ";leftBehind=index a,index b");
+        assertThat(condition()).contains("no write was lost. Left behind", "index a, index b. Remove spec.source");
+        assertThat(SourceOrigin.newlyLeftBehind(following, Optional.ofNullable(status.origin()))
+                        .orElseThrow()
+                        .message())
+                .contains(": index b.");
+
+        source = Optional.empty();
+        reconcile("");
+        assertThat(Optional.ofNullable(status.origin()).orElseThrow().leftBehind())
+                .containsExactly("index a", "index b");
     }
 
     @ParameterizedTest

@@ -8,14 +8,25 @@ import java.util.OptionalLong;
 /// @param heldKeys the master's keys; known only while a user must choose between the two copies of the data
 /// @param sourceKeys the same for the source, rounded, because each change causes a status write
 /// @param commitObstacle why the set could not commit a cut-over now; empty if it could
+/// @param warning the source's module settings that make full syncs necessary; empty if there are none
 public record SourceOutlook(
-        Closure closure, String closedBy, OptionalLong heldKeys, OptionalLong sourceKeys, String commitObstacle) {
+        Closure closure,
+        String closedBy,
+        OptionalLong heldKeys,
+        OptionalLong sourceKeys,
+        String commitObstacle,
+        String warning) {
     /// For a release that reports none of this.
     public static final SourceOutlook NONE =
             new SourceOutlook(Closure.NONE, "", OptionalLong.empty(), OptionalLong.empty(), "");
 
     /// Counts below this are not rounded.
     public static final long EXACT_KEYS = 100;
+
+    public SourceOutlook(
+            Closure closure, String closedBy, OptionalLong heldKeys, OptionalLong sourceKeys, String commitObstacle) {
+        this(closure, closedBy, heldKeys, sourceKeys, commitObstacle, "");
+    }
 
     /// Whose cut-over has closed the source to writes.
     public enum Closure {
