@@ -3,7 +3,6 @@ package io.redisreplicaset.datanode.type.json.store;
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.structure.CountedBTree;
 import io.redisreplicaset.datanode.structure.TreeCursor;
-import io.redisreplicaset.datanode.type.json.text.InvalidJsonException;
 import io.redisreplicaset.datanode.value.ValueParts;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
@@ -16,9 +15,6 @@ import org.jspecify.annotations.Nullable;
 ///
 /// This is a view for one command, which must have reserved the memory for its changes.
 final class ChunkTree {
-    /// The most elements, members or bytes in one value. Positions in a [CountedBTree] must fit in an `int`.
-    static final int MAX_SIZE = 1 << 30;
-
     /// A chunk of this length is full. It is split once its entries have grown to twice that.
     static final int CHUNK_BYTES = 4096 - Block.HEADER_BYTES;
 
@@ -61,15 +57,9 @@ final class ChunkTree {
         memory.putInt(header + TreeHeader.CHUNKS, CountedBTree.create(memory, true));
         memory.putInt(header + TreeHeader.INDEX, isObject ? CountedBTree.create(memory, false) : 0);
         memory.putLong(header + TreeHeader.FOOTPRINT, TreeHeader.BYTES + (isObject ? 2L : 1L) * EMPTY_BTREE_BYTES);
+        memory.putLong(header + TreeHeader.TEXT_BYTES, Extent.PUNCTUATION_BYTES);
         memory.putByte(header + TreeHeader.TAG, (byte) tag);
         return new ChunkTree(parts, reference, null);
-    }
-
-    /// @throws InvalidJsonException if a value cannot have this many elements, members or bytes
-    static void requireSize(long size) {
-        if (size > MAX_SIZE) {
-            throw new InvalidJsonException("a value may have at most " + MAX_SIZE + " elements, members or bytes");
-        }
     }
 
     int reference() {
@@ -134,6 +124,7 @@ final class ChunkTree {
     // --- adding. The tree takes over the trees among the added values ---
 
     void appendText(byte[] text, int from, int to) {
+        grow(to - from, Extent.escapedLength(PackedBuffer.wrap(text), from, to));
         int at = from;
         TreeCursor last = lastChunkWithSpace(CHUNK_BYTES);
         if (last != null && at < to) {
@@ -141,13 +132,12 @@ final class ChunkTree {
             long end = Block.end(memory, last.record());
             PackedBuffer added = new PackedBuffer(count).addBytes(text, at, count);
             last.replace(0, Block.splice(memory, last.record(), end, end, added, false), last.weight() + count);
-            grow(count);
             at += count;
         }
         while (at < to) {
             int count = Math.min(to - at, CHUNK_BYTES);
             chunks.at(size()).insertBefore(0, Block.create(memory, text, at, at + count, false), count);
-            grow((long) CHUNK_OVERHEAD_BYTES + count);
+            grow(CHUNK_OVERHEAD_BYTES, 0);
             at += count;
         }
     }
@@ -173,9 +163,10 @@ final class ChunkTree {
     }
 
     private void appendChunk(long id, PackedBuffer entries, int from, int to, int count) {
-        long nested = TreeHeader.nestedFootprint(memory, entries, from, to);
-        chunks.at(size()).insertBefore(id, Block.create(memory, entries.bytes(), from, to, nested > 0), count);
-        grow(nested + CHUNK_OVERHEAD_BYTES + to - from);
+        Extent extent = Extent.of(memory, entries, from, to);
+        boolean hasTrees = extent.footprint() > to - from;
+        chunks.at(size()).insertBefore(id, Block.create(memory, entries.bytes(), from, to, hasTrees), count);
+        grow(extent.footprint() + CHUNK_OVERHEAD_BYTES, extent.textBytes());
     }
 
     void insertElement(int position, PackedBuffer element) {
@@ -202,7 +193,7 @@ final class ChunkTree {
             splice(old.chunk(), old.at(), Packed.skip(memory, old.at(), 2), member, 0, removed);
             return;
         }
-        grow(MemberIndex.ENTRY_BYTES);
+        grow(MemberIndex.ENTRY_BYTES, 0);
         TreeCursor last = lastChunkWithSpace(MAX_CHUNK_MEMBERS);
         if (last == null) {
             long id = size() == 0 ? 0 : chunks.at(size() - 1L).number() + MAX_CHUNK_MEMBERS;
@@ -219,7 +210,7 @@ final class ChunkTree {
 
     void removeMember(Entry member, byte[] name, IntConsumer removed) {
         index().remove(index().hash(name), member.chunk().number());
-        grow(-MemberIndex.ENTRY_BYTES);
+        grow(-MemberIndex.ENTRY_BYTES, 0);
         splice(member.chunk(), member.at(), Packed.skip(memory, member.at(), 2), new PackedBuffer(0), -1, removed);
     }
 
@@ -244,24 +235,23 @@ final class ChunkTree {
     /// @param removed receives the trees among the replaced values
     void splice(TreeCursor chunk, long from, long to, PackedBuffer added, int addedEntries, IntConsumer removed) {
         int block = chunk.record();
-        long addedNested = TreeHeader.nestedFootprint(memory, added, 0, added.length());
-        long growth = addedNested + added.length() - (to - from);
-        if (Block.hasTrees(memory, block)) {
-            growth -= TreeHeader.nestedFootprint(memory, memory, from, to);
+        Extent gained = Extent.of(memory, added, 0, added.length());
+        Extent lost = Extent.of(memory, memory, from, to);
+        grow(gained.footprint() - lost.footprint(), gained.textBytes() - lost.textBytes());
+        if (lost.footprint() > to - from) {
             Packed.forEachTree(memory, from, to, removed);
         }
         int count = chunk.weight() + addedEntries;
         if (count == 0) {
             chunk.remove();
             memory.free(block);
-            grow(growth - CHUNK_OVERHEAD_BYTES);
+            grow(-CHUNK_OVERHEAD_BYTES, 0);
             return;
         }
-        int changed = Block.splice(memory, block, from, to, added, addedNested > 0);
+        int changed = Block.splice(memory, block, from, to, added, gained.footprint() > added.length());
         if (changed != block || addedEntries != 0) {
             chunk.replace(chunk.number(), changed, count);
         }
-        grow(growth);
         splitIfOverfull(chunk);
     }
 
@@ -288,16 +278,18 @@ final class ChunkTree {
         int moved = Block.create(memory, tail, 0, tail.length, Block.hasTrees(memory, block));
         chunk.replace(id, Block.splice(memory, block, cut, end, new PackedBuffer(0), false), kept);
         chunk.insertAfter(movedId, moved, count - kept);
-        grow(CHUNK_OVERHEAD_BYTES);
+        grow(CHUNK_OVERHEAD_BYTES, 0);
         splitIfOverfull(chunks.at(position + kept));
         splitIfOverfull(chunks.at(position));
     }
 
-    private void grow(long bytes) {
-        for (ChunkTree tree = this; tree != null && bytes != 0; tree = tree.parent) {
-            long at = memory.at(tree.reference) + TreeHeader.FOOTPRINT;
-            memory.willWrite(at, Long.BYTES);
-            memory.putLong(at, memory.getLong(at) + bytes);
+    /// Adds to the [Extent] of this tree and of those around it.
+    private void grow(long footprint, long textBytes) {
+        for (ChunkTree tree = this; tree != null && (footprint | textBytes) != 0; tree = tree.parent) {
+            long header = memory.at(tree.reference);
+            memory.willWrite(header, TreeHeader.BYTES);
+            memory.putLong(header + TreeHeader.FOOTPRINT, TreeHeader.footprint(memory, tree.reference) + footprint);
+            memory.putLong(header + TreeHeader.TEXT_BYTES, TreeHeader.textBytes(memory, tree.reference) + textBytes);
         }
     }
 }

@@ -183,7 +183,7 @@ final class EditCursor {
         if (Block.hasTrees(memory, root)) {
             Packed.forEachTree(memory, from, to, removed);
         }
-        boolean addsTrees = Packed.nextTree(added, 0, added.length()) < added.length();
+        boolean addsTrees = Packed.hasTrees(added, 0, added.length());
         document.rootMoved(Block.splice(memory, root, from, to, added, addsTrees));
     }
 }

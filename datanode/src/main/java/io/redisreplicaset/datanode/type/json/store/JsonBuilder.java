@@ -59,6 +59,7 @@ public final class JsonBuilder implements JsonSink {
     public JsonInput build() {
         JsonInput input;
         if (hasTrees) {
+            Extent.requireSavable(Extent.of(memory, values, 0, values.length()).textBytes());
             reserve(values.length());
             input = JsonInput.offHeap(parts, Block.create(memory, values.bytes(), 0, values.length(), true), maxDepth);
         } else {
@@ -145,7 +146,6 @@ public final class JsonBuilder implements JsonSink {
             longText.appendText(shortText.bytes(), 0, shortText.length());
             shortText.truncate(0);
         }
-        requireSpace(longText, length);
         longText.appendText(bytes, offset, offset + length);
     }
 
@@ -264,7 +264,6 @@ public final class JsonBuilder implements JsonSink {
         if (container.tree == null) {
             container.tree = newTree(Packed.treeTag(container.tag));
         }
-        requireSpace(container.tree, container.count);
         container.tree.appendEntries(values, entries, this::free);
         values.truncate(entries);
         container.count = 0;
@@ -276,7 +275,4 @@ public final class JsonBuilder implements JsonSink {
         return ChunkTree.create(parts, tag);
     }
 
-    private static void requireSpace(ChunkTree tree, int added) {
-        ChunkTree.requireSize((long) tree.size() + added);
-    }
 }

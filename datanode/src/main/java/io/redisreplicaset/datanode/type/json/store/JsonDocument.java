@@ -65,7 +65,7 @@ public final class JsonDocument extends ExtendedValue {
     public long bytes(int samples) {
         Memory memory = memory();
         long nested = isLarge()
-                ? TreeHeader.nestedFootprint(memory, memory, Block.start(memory, root()), Block.end(memory, root()))
+                ? TreeHeader.nestedFootprint(memory, Block.start(memory, root()), Block.end(memory, root()))
                 : 0;
         return memory.sizeOf(root()) + nested;
     }

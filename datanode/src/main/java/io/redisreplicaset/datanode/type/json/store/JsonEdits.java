@@ -1,5 +1,7 @@
 package io.redisreplicaset.datanode.type.json.store;
 
+import io.redisreplicaset.datanode.value.extended.FieldSink;
+
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.memory.MemoryRefusedException;
 import io.redisreplicaset.datanode.type.json.text.InvalidJsonException;
@@ -41,6 +43,7 @@ public final class JsonEdits {
     private final Consumer<CollectionValue> lazyFree;
     private final List<Edit> edits = new ArrayList<>();
     private long addedBytes;
+    private long addedTextBytes;
 
     /// The memory of the edited documents. One that is edited again after another counts twice.
     private long documentBytes;
@@ -51,7 +54,7 @@ public final class JsonEdits {
     private @Nullable JsonNode measured;
 
     private int measuredDepth;
-    private long measuredBytes;
+    private Extent measuredExtent = new Extent(0, 0);
 
     /// @param lazyFree takes over the large values that edits remove, and frees them in steps
     public JsonEdits(ValueParts parts, Consumer<CollectionValue> lazyFree) {
@@ -61,15 +64,16 @@ public final class JsonEdits {
 
     /// Replaces a value. If the last step is the name of a missing member, appends that member.
     ///
-    /// @throws InvalidJsonException if the document would become too deep
+    /// @throws InvalidJsonException if the document would become too deep or too large
     public void set(JsonDocument document, JsonLocation location, JsonNode value) {
         measure(value, location.depth());
         byte[] name = location.name();
         add(document, editor -> editor.set(location, value));
         if (name != null) {
             addedBytes += name.length + MemberIndex.ENTRY_BYTES;
-            requireSpace(document, location.parent());
+            addedTextBytes += Extent.PUNCTUATION_BYTES + Extent.escapedLength(PackedBuffer.wrap(name), 0, name.length);
         }
+        requireSavable(document);
     }
 
     /// Removes a member or an element.
@@ -82,13 +86,13 @@ public final class JsonEdits {
 
     /// Inserts elements before an index. An index beyond the end appends them.
     ///
-    /// @throws InvalidJsonException if the document would become too deep, or the array too long
+    /// @throws InvalidJsonException if the document would become too deep or too large
     public void insert(JsonDocument document, JsonLocation array, int index, List<JsonNode> values) {
         for (JsonNode value : values) {
             measure(value, array.depth() + 1);
         }
         add(document, editor -> editor.insert(array, index, values));
-        requireSpace(document, array);
+        requireSavable(document);
     }
 
     /// Removes those elements in `[from, to)` that exist.
@@ -98,11 +102,11 @@ public final class JsonEdits {
 
     /// Appends one string to another.
     ///
-    /// @throws InvalidJsonException if the string would become too long
+    /// @throws InvalidJsonException if the document would become too large
     public void append(JsonDocument document, JsonLocation string, JsonNode suffix) {
         measure(suffix, 0);
         add(document, editor -> editor.append(string, suffix));
-        requireSpace(document, string);
+        requireSavable(document);
     }
 
     public int count() {
@@ -122,19 +126,18 @@ public final class JsonEdits {
         if (value != measured) {
             measured = value;
             measuredDepth = value.depth();
-            measuredBytes = value.memoryBytes();
+            measuredExtent = value.extent();
         }
         if (levelsAbove + measuredDepth > JsonDocument.MAX_DEPTH) {
             throw InvalidJsonException.tooDeep();
         }
-        addedBytes += measuredBytes;
+        addedBytes += measuredExtent.footprint();
+        addedTextBytes += measuredExtent.textBytes();
     }
 
-    /// Each element, member and character takes at least a byte, so only a huge document needs the lookup.
-    private void requireSpace(JsonDocument document, JsonLocation growing) {
-        if (documentBytes + addedBytes > ChunkTree.MAX_SIZE) {
-            JsonNode node = document.find(growing);
-            ChunkTree.requireSize((node == null ? 0 : node.size()) + addedBytes);
+    private void requireSavable(JsonDocument document) {
+        if (documentBytes * Extent.MAX_TEXT_PER_BYTE + addedTextBytes > FieldSink.MAX_STRING_BYTES) {
+            Extent.requireSavable(document.node().extent().textBytes() + addedTextBytes);
         }
     }
 

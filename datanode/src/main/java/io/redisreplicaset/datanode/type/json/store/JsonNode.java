@@ -218,7 +218,15 @@ public final class JsonNode {
             return size();
         }
         int length = Packed.length(data, at);
-        return length + TreeHeader.nestedFootprint(data, data, at, at + length);
+        return length + TreeHeader.nestedFootprint(data, at, at + length);
+    }
+
+    Extent extent() {
+        if (tag() == Packed.CONSTANT_STRING) {
+            long text = at + Packed.textOffset(Packed.CONSTANT_STRING);
+            return new Extent(size(), Extent.PUNCTUATION_BYTES + Extent.escapedLength(data, text, text + size()));
+        }
+        return Extent.of(data, data, at, at + Packed.length(data, at));
     }
 
     /// The value as compact JSON text.

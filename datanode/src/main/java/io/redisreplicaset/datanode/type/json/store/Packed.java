@@ -165,6 +165,10 @@ final class Packed {
         return at;
     }
 
+    static boolean hasTrees(DataReader data, long from, long to) {
+        return nextTree(data, from, to) < to;
+    }
+
     /// Reports the reference of each tree that [#nextTree] finds.
     static void forEachTree(DataReader data, long from, long to, IntConsumer action) {
         for (long at = nextTree(data, from, to); at < to; at = nextTree(data, at + TREE_BYTES, to)) {

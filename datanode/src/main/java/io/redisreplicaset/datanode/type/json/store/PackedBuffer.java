@@ -15,6 +15,14 @@ final class PackedBuffer implements DataReader {
         bytes = new byte[capacity];
     }
 
+    /// Reads an array without copying it.
+    static PackedBuffer wrap(byte[] bytes) {
+        PackedBuffer buffer = new PackedBuffer(0);
+        buffer.bytes = bytes;
+        buffer.length = bytes.length;
+        return buffer;
+    }
+
     byte[] bytes() {
         return bytes;
     }

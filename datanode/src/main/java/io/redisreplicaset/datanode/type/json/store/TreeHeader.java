@@ -7,16 +7,17 @@ import io.redisreplicaset.datanode.structure.TreeIterator;
 /// The allocation to which a tree value refers. The methods that read it also work on a snapshot.
 ///
 /// ```
-///     0: chunks (CountedBTree) | 4: an object's index (CountedBTree), or 0 | 8: footprint (8) | 16: tag (1)
-///     17: state of the TreeCompactor (7)
+///     0: chunks (CountedBTree) | 4: an object's index (CountedBTree), or 0 | 8: footprint (8) | 16: text bytes (8)
+///     24: tag (1) | 25: state of the TreeCompactor (7)
 /// ```
 final class TreeHeader {
-    static final int BYTES = 24;
+    static final int BYTES = 32;
     static final int CHUNKS = 0;
     static final int INDEX = 4;
     static final int FOOTPRINT = 8;
-    static final int TAG = 16;
-    static final int COMPACTOR_STATE = 17;
+    static final int TEXT_BYTES = 16;
+    static final int TAG = 24;
+    static final int COMPACTOR_STATE = 25;
 
     static int chunks(DataReader data, int tree) {
         return data.getInt(data.at(tree) + CHUNKS);
@@ -28,6 +29,11 @@ final class TreeHeader {
 
     static int tag(DataReader data, int tree) {
         return data.getByte(data.at(tree) + TAG) & 0xFF;
+    }
+
+    /// See [Extent#textBytes].
+    static long textBytes(DataReader data, int tree) {
+        return data.getLong(data.at(tree) + TEXT_BYTES);
     }
 
     static long footprint(DataReader data, int tree) {
@@ -43,14 +49,11 @@ final class TreeHeader {
         return CountedBTree.iterator(data, chunks(data, tree));
     }
 
-    /// The footprint of the trees among the values in `[from, to)`.
-    ///
-    /// @param trees holds the trees; `values` may be on the heap
-    static long nestedFootprint(DataReader trees, DataReader values, long from, long to) {
+    /// The footprint of the trees among the values in `[from, to)`. This is faster than [Extent#of].
+    static long nestedFootprint(DataReader data, long from, long to) {
         long sum = 0;
-        long at = Packed.nextTree(values, from, to);
-        for (; at < to; at = Packed.nextTree(values, at + Packed.TREE_BYTES, to)) {
-            sum += footprint(trees, Packed.tree(values, at));
+        for (long at = Packed.nextTree(data, from, to); at < to; at = Packed.nextTree(data, at + Packed.TREE_BYTES, to)) {
+            sum += footprint(data, Packed.tree(data, at));
         }
         return sum;
     }

@@ -28,7 +28,7 @@ public final class JsonEscapes {
                 }
             }
             byte b = text[in++];
-            if ((b & 0xFF) >= ' ' && b != '"' && b != '\\') {
+            if (isPlain(b)) {
                 target[out++] = b;
             } else {
                 out = writeEscape(b, target, out);
@@ -37,16 +37,25 @@ public final class JsonEscapes {
         return out;
     }
 
-    /// Tests eight bytes at once. A subtraction borrows from a byte's high bit if the byte is below the subtrahend.
-    private static boolean needsEscape(long word) {
+    /// The length of a byte once it is escaped.
+    public static int length(byte b) {
+        return isPlain(b) ? 1 : letter(b) == 'u' ? MAX_EXPANSION : 2;
+    }
+
+    private static boolean isPlain(byte b) {
+        return (b & 0xFF) >= ' ' && b != '"' && b != '\\';
+    }
+
+    /// Whether any of eight bytes needs an escape sequence.
+    public static boolean needsEscape(long word) {
+        // A subtraction borrows from a byte's high bit if the byte is below the subtrahend.
         long borrows = (word - ONES * ' ') | ((word ^ (ONES * '"')) - ONES) | ((word ^ (ONES * '\\')) - ONES);
         return (borrows & ~word & HIGH_BITS) != 0;
     }
 
-    private static int writeEscape(byte b, byte[] target, int offset) {
-        int out = offset;
-        char letter = switch (b) {
-            case '"', '\\' -> (char) b;
+    private static char letter(byte escaped) {
+        return switch (escaped) {
+            case '"', '\\' -> (char) escaped;
             case '\b' -> 'b';
             case '\f' -> 'f';
             case '\n' -> 'n';
@@ -54,6 +63,11 @@ public final class JsonEscapes {
             case '\t' -> 't';
             default -> 'u';
         };
+    }
+
+    private static int writeEscape(byte b, byte[] target, int offset) {
+        int out = offset;
+        char letter = letter(b);
         target[out++] = '\\';
         target[out++] = (byte) letter;
         if (letter == 'u') {
