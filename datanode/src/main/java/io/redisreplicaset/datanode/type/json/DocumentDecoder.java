@@ -1,13 +1,13 @@
 package io.redisreplicaset.datanode.type.json;
 
 import io.redisreplicaset.datanode.type.json.text.CborDecoder;
-import io.redisreplicaset.datanode.value.extended.FieldSink;
 import io.redisreplicaset.datanode.type.json.text.InvalidJsonException;
-import io.redisreplicaset.datanode.value.extended.InvalidValueException;
 import io.redisreplicaset.datanode.type.json.text.JsonDecoder;
 import io.redisreplicaset.datanode.type.json.text.JsonSink;
-import org.jspecify.annotations.Nullable;
 import io.redisreplicaset.datanode.type.json.text.TextDecoder;
+import io.redisreplicaset.datanode.value.extended.FieldSink;
+import io.redisreplicaset.datanode.value.extended.InvalidValueException;
+import org.jspecify.annotations.Nullable;
 
 /// Decodes the RDB fields of a document: one string, of text or of CBOR.
 sealed class DocumentDecoder implements FieldSink permits DocumentLoader {

@@ -1,10 +1,10 @@
 package io.redisreplicaset.datanode.type.json;
 
-import java.io.ByteArrayOutputStream;
-import io.redisreplicaset.datanode.value.extended.FieldSink;
-import io.redisreplicaset.datanode.value.extended.FieldSource;
 import io.redisreplicaset.datanode.type.json.store.JsonNode;
 import io.redisreplicaset.datanode.type.json.store.JsonPrinter;
+import io.redisreplicaset.datanode.value.extended.FieldSink;
+import io.redisreplicaset.datanode.value.extended.FieldSource;
+import java.io.ByteArrayOutputStream;
 
 /// Writes a document as one RDB string of compact text. The string's length comes first, so a document that takes more
 /// than one step is printed twice: once to measure it.

@@ -1,13 +1,13 @@
 package io.redisreplicaset.datanode.type.json;
 
-import io.redisreplicaset.datanode.value.ExtendedType;
-import io.redisreplicaset.datanode.value.ExtendedValue;
 import io.redisreplicaset.datanode.type.json.store.JsonBuilder;
 import io.redisreplicaset.datanode.type.json.store.JsonDocument;
 import io.redisreplicaset.datanode.type.json.store.JsonInput;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
+import io.redisreplicaset.datanode.value.ExtendedType;
+import io.redisreplicaset.datanode.value.ExtendedValue;
 import io.redisreplicaset.datanode.value.ValueBuilder;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /// Builds a document from its RDB fields.
 final class DocumentLoader extends DocumentDecoder implements ValueBuilder {

@@ -1,19 +1,19 @@
 package io.redisreplicaset.datanode.type.json;
 
-import io.redisreplicaset.datanode.value.CollectionValue;
-import io.redisreplicaset.datanode.value.extended.CommandSource;
 import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.memory.DataReader;
 import io.redisreplicaset.datanode.command.DataType;
-import io.redisreplicaset.datanode.value.ExtendedValue;
-import io.redisreplicaset.datanode.value.extended.FieldSink;
-import io.redisreplicaset.datanode.value.extended.FieldSource;
+import io.redisreplicaset.datanode.memory.DataReader;
 import io.redisreplicaset.datanode.type.json.store.JsonBuilder;
 import io.redisreplicaset.datanode.type.json.store.JsonDocument;
 import io.redisreplicaset.datanode.type.json.store.JsonNode;
 import io.redisreplicaset.datanode.type.json.text.JsonSink;
+import io.redisreplicaset.datanode.value.CollectionValue;
+import io.redisreplicaset.datanode.value.ExtendedValue;
 import io.redisreplicaset.datanode.value.ValueBuilder;
 import io.redisreplicaset.datanode.value.ValueParts;
+import io.redisreplicaset.datanode.value.extended.CommandSource;
+import io.redisreplicaset.datanode.value.extended.FieldSink;
+import io.redisreplicaset.datanode.value.extended.FieldSource;
 
 /// The data type `ReJSON-RL` of Redis's module `ReJSON`. It saves documents as text, which RedisJSON and valkey-json
 /// both load.

@@ -1,21 +1,20 @@
 package io.redisreplicaset.datanode.type.json;
 
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import io.redisreplicaset.datanode.text.Ascii;
-import java.io.ByteArrayOutputStream;
-import io.redisreplicaset.datanode.value.extended.CommandSource;
-import java.util.Deque;
-import java.util.Iterator;
+import io.redisreplicaset.datanode.type.json.path.ConcretePath;
 import io.redisreplicaset.datanode.type.json.store.JsonChildren;
 import io.redisreplicaset.datanode.type.json.store.JsonKind;
 import io.redisreplicaset.datanode.type.json.store.JsonLocation;
 import io.redisreplicaset.datanode.type.json.store.JsonNode;
 import io.redisreplicaset.datanode.type.json.store.JsonPrinter;
+import io.redisreplicaset.datanode.value.extended.CommandSource;
+import java.io.ByteArrayOutputStream;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-
-import io.redisreplicaset.datanode.type.json.path.ConcretePath;
 
 /// The commands that rebuild a document. A value whose text fits in one piece is written whole. A larger one is written
 /// empty and then filled: a string with JSON.STRAPPEND, an array with JSON.ARRAPPEND, an object with one JSON.SET per

@@ -1,9 +1,9 @@
 package io.redisreplicaset.datanode.type.json.store;
 
 import io.redisreplicaset.datanode.memory.DataReader;
-import io.redisreplicaset.datanode.value.extended.FieldSink;
 import io.redisreplicaset.datanode.type.json.text.InvalidJsonException;
 import io.redisreplicaset.datanode.type.json.text.JsonEscapes;
+import io.redisreplicaset.datanode.value.extended.FieldSink;
 
 /// Two measures of a run of values, including the trees among them.
 ///
@@ -17,7 +17,18 @@ record Extent(long footprint, long textBytes) {
     static final int MAX_TEXT_PER_BYTE = 6;
 
     /// By the length of a packed number: the longest text of such a number.
-    private static final int[] NUMBER_BYTES = {0, "63".length(), "-128".length(), "-0.000032768".length(), 0, "-0.214748364".length(), 0, 0, 0, "-2.2250738585072014e-308".length()};
+    private static final int[] NUMBER_BYTES = {
+        0,
+        "63".length(),
+        "-128".length(),
+        "-0.000032768".length(),
+        0,
+        "-0.214748364".length(),
+        0,
+        0,
+        0,
+        "-2.2250738585072014e-308".length()
+    };
 
     /// Measures the values in `[from, to)`.
     ///

@@ -274,5 +274,4 @@ public final class JsonBuilder implements JsonSink {
         hasTrees = true;
         return ChunkTree.create(parts, tag);
     }
-
 }

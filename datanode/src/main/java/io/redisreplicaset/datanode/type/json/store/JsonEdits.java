@@ -1,12 +1,11 @@
 package io.redisreplicaset.datanode.type.json.store;
 
-import io.redisreplicaset.datanode.value.extended.FieldSink;
-
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.memory.MemoryRefusedException;
 import io.redisreplicaset.datanode.type.json.text.InvalidJsonException;
 import io.redisreplicaset.datanode.value.CollectionValue;
 import io.redisreplicaset.datanode.value.ValueParts;
+import io.redisreplicaset.datanode.value.extended.FieldSink;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

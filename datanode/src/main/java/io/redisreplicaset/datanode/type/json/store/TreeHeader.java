@@ -52,7 +52,9 @@ final class TreeHeader {
     /// The footprint of the trees among the values in `[from, to)`. This is faster than [Extent#of].
     static long nestedFootprint(DataReader data, long from, long to) {
         long sum = 0;
-        for (long at = Packed.nextTree(data, from, to); at < to; at = Packed.nextTree(data, at + Packed.TREE_BYTES, to)) {
+        for (long at = Packed.nextTree(data, from, to);
+                at < to;
+                at = Packed.nextTree(data, at + Packed.TREE_BYTES, to)) {
             sum += footprint(data, Packed.tree(data, at));
         }
         return sum;

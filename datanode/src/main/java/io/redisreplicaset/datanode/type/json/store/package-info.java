@@ -29,7 +29,8 @@
 /// inline again only when it is emptied. The layout thus depends on the history of edits, but nothing that is printed,
 /// saved or replicated depends on the layout.
 ///
-/// Each tree's header has its [Extent]: its memory and the length of its text, including the trees within it. Edits keep
+/// Each tree's header has its [Extent]: its memory and the length of its text, including the trees within it. Edits
+/// keep
 /// that up to date. So MEMORY USAGE needs no traversal, and neither do the reservation for a copy or the check that a
 /// document still fits in one RDB string.
 ///
