@@ -1,5 +1,9 @@
 package io.redisreplicaset.datanode.type.json;
 
+import java.util.Optional;
+import io.redisreplicaset.datanode.command.client.SourceServer;
+import io.redisreplicaset.datanode.resp.Request;
+import io.redisreplicaset.datanode.type.json.dialect.JsonImportRules;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.DataType;
 import io.redisreplicaset.datanode.memory.DataReader;
@@ -79,5 +83,10 @@ public final class JsonType implements DataType {
     @Override
     public FieldSink validator(int rdbVersion) {
         return new DocumentDecoder(JsonSink.discarding(), rdbVersion);
+    }
+
+    @Override
+    public Optional<String> importRefusal(SourceServer source, Request request) {
+        return JsonImportRules.refusal(source, request);
     }
 }

@@ -1,22 +1,5 @@
 package io.redisreplicaset.datanode.type.json;
 
-import org.junit.jupiter.api.AfterEach;
-import io.redisreplicaset.datanode.text.Ascii;
-import io.redisreplicaset.datanode.memory.CheckedMemory;
-import io.redisreplicaset.datanode.value.EncodingLimits;
-import java.util.HexFormat;
-import io.redisreplicaset.datanode.value.extended.InvalidValueException;
-import io.redisreplicaset.datanode.type.json.store.JsonDocument;
-import io.redisreplicaset.datanode.structure.KeyHash;
-import java.util.Objects;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.Random;
-import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.Test;
-import io.redisreplicaset.datanode.value.ValueBuilder;
-import io.redisreplicaset.datanode.value.ValueParts;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -26,9 +9,25 @@ import io.redisreplicaset.datanode.engine.EngineUnderTest;
 import io.redisreplicaset.datanode.engine.snapshot.InMemorySnapshotBlocks;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoad;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoads;
+import io.redisreplicaset.datanode.memory.CheckedMemory;
+import io.redisreplicaset.datanode.structure.KeyHash;
+import io.redisreplicaset.datanode.text.Ascii;
+import io.redisreplicaset.datanode.type.json.store.JsonDocument;
+import io.redisreplicaset.datanode.value.EncodingLimits;
+import io.redisreplicaset.datanode.value.ValueBuilder;
+import io.redisreplicaset.datanode.value.ValueParts;
+import io.redisreplicaset.datanode.value.extended.InvalidValueException;
 import io.redisreplicaset.testing.TestSeed;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.Objects;
+import java.util.Random;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Covers the RDB formats of other servers. `DataTypeContractTest` covers our own.
 final class JsonTypeTest {
@@ -120,7 +119,8 @@ final class JsonTypeTest {
 
         assertThat(decode(3, DOC.getBytes(StandardCharsets.UTF_8))).isEqualTo(DOC);
         assertThat(decode(3, NUMBERS.getBytes(StandardCharsets.UTF_8))).isEqualTo(NUMBERS);
-        assertThat(decode(3, escapes.getBytes(StandardCharsets.UTF_8))).isEqualTo("{\"😀é😀\":[-0.0,-1.5e-7,10,false]}");
+        assertThat(decode(3, escapes.getBytes(StandardCharsets.UTF_8)))
+                .isEqualTo("{\"😀é😀\":[-0.0,-1.5e-7,10,false]}");
         assertThat(decode(4, HexFormat.of().parseHex(CBOR)))
                 .isEqualTo("{\"é\":[1,-500,1.5,\"\",null,[1,-2],[],{}],\"b\":true}");
     }
@@ -128,8 +128,23 @@ final class JsonTypeTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "", "0101", "8201", "9fff", "a10101", "4100", "c001", "d84001", "d8454100", "61ff", "61c3", "f7", "1c",
-                "3bffffffffffffffff", "9b7fffffffffffffff", "bb4000000000000000", "7b7fffffffffffffff"
+                "",
+                "0101",
+                "8201",
+                "9fff",
+                "a10101",
+                "4100",
+                "c001",
+                "d84001",
+                "d8454100",
+                "61ff",
+                "61c3",
+                "f7",
+                "1c",
+                "3bffffffffffffffff",
+                "9b7fffffffffffffff",
+                "bb4000000000000000",
+                "7b7fffffffffffffff"
             })
     void malformed_cbor_is_refused(String hex) {
         assertThatThrownBy(() -> decode(4, HexFormat.of().parseHex(hex))).isInstanceOf(InvalidValueException.class);
@@ -147,7 +162,9 @@ final class JsonTypeTest {
         Random random = new Random(TestSeed.next());
         for (int i = 0; i < 3000; i++) {
             int version = 3 + i % 2;
-            byte[] content = version == 3 ? DOC.getBytes(StandardCharsets.UTF_8) : HexFormat.of().parseHex(CBOR);
+            byte[] content = version == 3
+                    ? DOC.getBytes(StandardCharsets.UTF_8)
+                    : HexFormat.of().parseHex(CBOR);
             content[random.nextInt(content.length)] = (byte) random.nextInt(256);
             String text;
             try {
@@ -161,7 +178,8 @@ final class JsonTypeTest {
 
     @Test
     void an_integer_that_only_valkey_can_hold_is_refused() {
-        assertThatThrownBy(() -> decode(3, Ascii.bytes("[18446744073709551616]"))).hasMessageContaining("lose digits");
+        assertThatThrownBy(() -> decode(3, Ascii.bytes("[18446744073709551616]")))
+                .hasMessageContaining("lose digits");
     }
 
     @ParameterizedTest

@@ -40,7 +40,8 @@ public final class TextDecoder implements JsonDecoder {
     private final JsonParser parser = newParser();
     private final Utf8Validator validator = new Utf8Validator();
     private final @Nullable LongStringSplitter splitter;
-    private byte[] utf8 = new byte[128];
+    private byte[] utf8 = {};
+    private char[] nameChars = {};
     private boolean hasInput;
     private boolean isComplete;
     private int depth;
@@ -136,8 +137,12 @@ public final class TextDecoder implements JsonDecoder {
 
     private void report(JsonToken token) throws IOException {
         switch (token) {
-            case FIELD_NAME, VALUE_STRING -> {
-                int length = encodeText(parser);
+            case FIELD_NAME -> {
+                int length = encodeName(parser.currentName());
+                sink.string(utf8, 0, length);
+            }
+            case VALUE_STRING -> {
+                int length = encodeString(parser);
                 sink.string(utf8, 0, length);
             }
             case VALUE_NUMBER_INT -> reportInteger();
@@ -199,11 +204,21 @@ public final class TextDecoder implements JsonDecoder {
         sink.floating(value);
     }
 
-    /// Encodes the current string or name into `utf8`, and returns its length.
-    private int encodeText(JsonParser source) throws IOException {
-        char[] chars = source.getTextCharacters();
-        int offset = source.getTextOffset();
-        int length = source.getTextLength();
+    /// The non-blocking parser's `getTextCharacters` returns the first name again for each later one.
+    private int encodeName(String name) {
+        if (nameChars.length < name.length()) {
+            nameChars = new char[Math.max(name.length(), 2 * nameChars.length)];
+        }
+        name.getChars(0, name.length(), nameChars, 0);
+        return encode(nameChars, 0, name.length());
+    }
+
+    private int encodeString(JsonParser source) throws IOException {
+        return encode(source.getTextCharacters(), source.getTextOffset(), source.getTextLength());
+    }
+
+    /// Encodes characters into `utf8`, and returns the number of bytes.
+    private int encode(char[] chars, int offset, int length) {
         if (utf8.length < length) {
             utf8 = new byte[Math.max(length, 2 * utf8.length)];
         }
@@ -261,7 +276,7 @@ public final class TextDecoder implements JsonDecoder {
                 if (next(part, QUOTE, 1) != JsonToken.VALUE_STRING) {
                     throw invalid("invalid escape");
                 }
-                int encoded = encodeText(part);
+                int encoded = encodeString(part);
                 sink.stringPart(utf8, 0, encoded);
             } catch (IOException malformed) {
                 throw invalid(malformed);

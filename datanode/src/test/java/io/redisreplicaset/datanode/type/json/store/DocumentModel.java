@@ -1,17 +1,13 @@
 package io.redisreplicaset.datanode.type.json.store;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
 import io.redisreplicaset.datanode.type.json.text.JsonNumbers;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.nio.charset.StandardCharsets;
-
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import io.redisreplicaset.testing.TestSeed;
+import java.util.stream.Collectors;
 
 /// Random JSON values as maps, lists, strings, longs, doubles and booleans. Their sizes cluster around the limits of
 /// inline values and chunks.

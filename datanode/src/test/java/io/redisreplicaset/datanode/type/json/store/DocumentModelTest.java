@@ -1,25 +1,23 @@
 package io.redisreplicaset.datanode.type.json.store;
 
-import org.junit.jupiter.api.AfterEach;
+import static io.redisreplicaset.datanode.type.json.store.DocumentModel.bytes;
+import static io.redisreplicaset.datanode.type.json.store.DocumentModel.print;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.datanode.memory.Memory;
+import io.redisreplicaset.datanode.memory.SnapshotView;
+import io.redisreplicaset.testing.TestSeed;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.stream.IntStream;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import io.redisreplicaset.datanode.memory.Memory;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 import java.util.Random;
-import io.redisreplicaset.datanode.memory.SnapshotView;
-
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import io.redisreplicaset.testing.TestSeed;
-
-import static io.redisreplicaset.datanode.type.json.store.DocumentModel.bytes;
-import static io.redisreplicaset.datanode.type.json.store.DocumentModel.print;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.RepeatedTest;
 
 /// Applies random batches of edits to a document and to a [DocumentModel], between snapshots and defragmentation.
@@ -162,8 +160,7 @@ final class DocumentModelTest {
                 edits.remove(document, location.member(bytes(name)));
             }
         } else {
-            map.computeIfPresent(
-                    names.getFirst(), (name, old) -> editWithin(old, location.member(bytes(name)), edits));
+            map.computeIfPresent(names.getFirst(), (name, old) -> editWithin(old, location.member(bytes(name)), edits));
         }
     }
 
@@ -173,9 +170,11 @@ final class DocumentModelTest {
         int index = random.nextInt(Math.max(1, list.size()));
         if (choice <= 1) {
             int position = choice == 0 ? list.size() : index;
-            List<Object> added = IntStream.range(0, count).mapToObj(_ -> newValue(count > 1)).toList();
+            List<Object> added =
+                    IntStream.range(0, count).mapToObj(_ -> newValue(count > 1)).toList();
             list.addAll(position, added);
-            edits.insert(document, location, position, added.stream().map(this::node).toList());
+            edits.insert(
+                    document, location, position, added.stream().map(this::node).toList());
         } else if (choice == 2) {
             list.subList(index, Math.min(list.size(), index + count)).clear();
             edits.removeRange(document, location, index, index + count);

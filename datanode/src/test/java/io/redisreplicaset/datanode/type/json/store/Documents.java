@@ -1,17 +1,15 @@
 package io.redisreplicaset.datanode.type.json.store;
 
-import java.nio.ByteBuffer;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.redisreplicaset.datanode.memory.CheckedMemory;
+import io.redisreplicaset.datanode.memory.Memory;
+import io.redisreplicaset.datanode.structure.KeyHash;
+import io.redisreplicaset.datanode.type.json.JsonType;
 import io.redisreplicaset.datanode.value.CollectionValue;
 import io.redisreplicaset.datanode.value.EncodingLimits;
-import io.redisreplicaset.datanode.type.json.JsonType;
-import io.redisreplicaset.datanode.structure.KeyHash;
-import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.value.ValueParts;
-
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import io.redisreplicaset.testing.TestSeed;
+import java.nio.ByteBuffer;
 
 /// Documents without a keyspace, on memory that checks each access.
 final class Documents implements AutoCloseable {

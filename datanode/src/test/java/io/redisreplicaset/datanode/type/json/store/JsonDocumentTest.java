@@ -1,25 +1,23 @@
 package io.redisreplicaset.datanode.type.json.store;
 
-import org.junit.jupiter.api.AfterEach;
-import java.util.ArrayList;
-import java.io.ByteArrayOutputStream;
-import io.redisreplicaset.datanode.value.CollectionValue;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import io.redisreplicaset.datanode.type.json.text.InvalidJsonException;
-import io.redisreplicaset.datanode.type.json.text.JsonFormat;
-import java.util.List;
-import io.redisreplicaset.datanode.memory.Memory;
-import io.redisreplicaset.datanode.memory.MemoryRefusedException;
-import java.util.Objects;
-import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.Test;
-
+import static io.redisreplicaset.datanode.type.json.store.DocumentModel.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import io.redisreplicaset.testing.TestSeed;
 
-import static io.redisreplicaset.datanode.type.json.store.DocumentModel.bytes;
+import io.redisreplicaset.datanode.memory.Memory;
+import io.redisreplicaset.datanode.memory.MemoryRefusedException;
+import io.redisreplicaset.datanode.type.json.text.InvalidJsonException;
+import io.redisreplicaset.datanode.type.json.text.JsonFormat;
+import io.redisreplicaset.datanode.value.CollectionValue;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 
 final class JsonDocumentTest {
     private static final JsonLocation A = JsonLocation.ROOT.member(bytes("a"));
@@ -40,12 +38,15 @@ final class JsonDocumentTest {
     }
 
     private static String join(int count, String format) {
-        return IntStream.range(0, count).mapToObj(i -> format.replace("#", "" + i)).collect(Collectors.joining(","));
+        return IntStream.range(0, count)
+                .mapToObj(i -> format.replace("#", "" + i))
+                .collect(Collectors.joining(","));
     }
 
     /// Trees of each kind, within trees.
     private static String nestedTrees() {
-        String inner = "{\"list\":[" + join(300, "#") + "],\"text\":\"" + "x".repeat(9000) + "\"," + join(150, "\"k#\":#");
+        String inner =
+                "{\"list\":[" + join(300, "#") + "],\"text\":\"" + "x".repeat(9000) + "\"," + join(150, "\"k#\":#");
         return "[" + join(40, inner + "}") + "," + join(300, "null") + "]";
     }
 
@@ -122,12 +123,15 @@ final class JsonDocumentTest {
         }
 
         assertThat(steps).isGreaterThan(40);
-        assertThat(positions(document, probes)).zipSatisfy(before, (now, old) -> assertThat(now).isNotEqualTo(old));
+        assertThat(positions(document, probes))
+                .zipSatisfy(before, (now, old) -> assertThat(now).isNotEqualTo(old));
         assertThat(document.node()).hasToString(text);
     }
 
     private static List<Long> positions(JsonDocument document, List<JsonLocation> locations) {
-        return locations.stream().map(location -> Objects.requireNonNull(document.find(location)).at).toList();
+        return locations.stream()
+                .map(location -> Objects.requireNonNull(document.find(location)).at)
+                .toList();
     }
 
     @Test
@@ -191,9 +195,11 @@ final class JsonDocumentTest {
 
     @Test
     void numbers_compare_without_rounding() {
-        assertThat(JsonNode.of((1L << 53) + 1).compareNumber(JsonNode.of(0x1p53))).isPositive();
+        assertThat(JsonNode.of((1L << 53) + 1).compareNumber(JsonNode.of(0x1p53)))
+                .isPositive();
         assertThat(JsonNode.ofUnsigned(-1).compareNumber(JsonNode.of(0x1p64))).isNegative();
-        assertThat(JsonNode.ofUnsigned(Long.MIN_VALUE).compareNumber(JsonNode.of(Long.MAX_VALUE))).isPositive();
+        assertThat(JsonNode.ofUnsigned(Long.MIN_VALUE).compareNumber(JsonNode.of(Long.MAX_VALUE)))
+                .isPositive();
         assertThat(JsonNode.of(1).deepEquals(JsonNode.of(1.0))).isFalse();
         assertThat(JsonNode.of(1).deepEqualsByValue(JsonNode.of(1.0))).isTrue();
     }

@@ -1,22 +1,22 @@
 package io.redisreplicaset.datanode.type.json.store;
 
-import org.junit.jupiter.api.AfterEach;
-import java.nio.ByteBuffer;
-import java.util.stream.Collectors;
-import org.junit.jupiter.params.provider.CsvSource;
-import io.redisreplicaset.datanode.type.json.text.FloatPrecision;
-import java.util.HexFormat;
-import java.util.stream.IntStream;
-import io.redisreplicaset.datanode.type.json.text.InvalidJsonException;
-import io.redisreplicaset.datanode.type.json.text.JsonNumbers;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.Random;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.redisreplicaset.datanode.type.json.text.FloatPrecision;
+import io.redisreplicaset.datanode.type.json.text.InvalidJsonException;
+import io.redisreplicaset.datanode.type.json.text.JsonNumbers;
 import io.redisreplicaset.testing.TestSeed;
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Parses text and prints it again. The expected results are RedisJSON 8.8's.
 final class JsonTextTest {
@@ -29,10 +29,7 @@ final class JsonTextTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     3.00                     | 3.0
                     1E2                      | 100.0
                     -0                       | -0.0
@@ -64,10 +61,56 @@ final class JsonTextTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "", " ", "1 2", "{}{}", "[]]", "1,", "[1,]", "[,1]", "{\"a\":1,}", "{a:1}", "{\"a\"}", "{\"a\":}", "[1}", "'a'",
-                "\"a", "tru", "truex", "NaN", "Infinity", "-Infinity", "01", "-01", "-", "[-]", "+1", ".5", "-.5", "1.", "[1.]", "1.e1", "1e", "1e+",
-                "[1e]", "0x1", "1e400", "1x", "[1]//", "/**/1", "#\n1", "\"\\x\"", "\"\\u12\"", "\"\n\"", "\"\\ud800\"",
-                "\"\\udc00\\ud800\"", "{\"\\ud800\":1}", "\uFEFF1", "1\0", "\0001", "\f1", "\"\\'\""
+                "",
+                " ",
+                "1 2",
+                "{}{}",
+                "[]]",
+                "1,",
+                "[1,]",
+                "[,1]",
+                "{\"a\":1,}",
+                "{a:1}",
+                "{\"a\"}",
+                "{\"a\":}",
+                "[1}",
+                "'a'",
+                "\"a",
+                "tru",
+                "truex",
+                "NaN",
+                "Infinity",
+                "-Infinity",
+                "01",
+                "-01",
+                "-",
+                "[-]",
+                "+1",
+                ".5",
+                "-.5",
+                "1.",
+                "[1.]",
+                "1.e1",
+                "1e",
+                "1e+",
+                "[1e]",
+                "0x1",
+                "1e400",
+                "1x",
+                "[1]//",
+                "/**/1",
+                "#\n1",
+                "\"\\x\"",
+                "\"\\u12\"",
+                "\"\n\"",
+                "\"\\ud800\"",
+                "\"\\udc00\\ud800\"",
+                "{\"\\ud800\":1}",
+                "\uFEFF1",
+                "1\0",
+                "\0001",
+                "\f1",
+                "\"\\'\""
             })
     void malformed_text_is_refused(String text) {
         assertThatThrownBy(() -> store.input(text)).isInstanceOf(InvalidJsonException.class);
@@ -138,6 +181,9 @@ final class JsonTextTest {
 
     private String round(String text, FloatPrecision precision) {
         ByteBuffer bytes = ByteBuffer.wrap(DocumentModel.bytes(text));
-        return new JsonReader().read(store.parts, bytes, precision, _ -> {}).node().toString();
+        return new JsonReader()
+                .read(store.parts, bytes, precision, _ -> {})
+                .node()
+                .toString();
     }
 }
