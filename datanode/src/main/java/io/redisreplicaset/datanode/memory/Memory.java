@@ -24,6 +24,9 @@ public class Memory implements DataReader, AutoCloseable {
 
     public static final int ROOTS_LENGTH = Spans.SIZE / 2;
 
+    /// The first change of any byte during a snapshot copies a block of this size.
+    public static final int COPY_ON_WRITE_BYTES = CopyOnWriteBlocks.SIZE;
+
     static final int CACHE_LINE_BYTES = 64;
 
     /// The prefetch limit per allocation. The CPU's own prefetcher handles longer sequential reads.

@@ -129,7 +129,8 @@ public final class HoldRules {
 
     private boolean waitsForMemory(Client client, EffectiveFlags flags, Request request) {
         WriteThrottle throttle = memoryLimits.writeThrottle();
-        if (mayWrite(flags) && throttle.holds(client, request)) {
+        if (mayWrite(flags)
+                && (throttle.holds(client, request) || throttle.holdsExtended(client, flags.spec(), request))) {
             return true;
         }
         // EXEC is refused before it could wait, so keys are evicted while its commands are queued.

@@ -62,6 +62,10 @@ public final class MemoryUse {
         maxCompactedBytes = usualCompactedBytes();
     }
 
+    Settings settings() {
+        return settings;
+    }
+
     public MemoryBudget budget() {
         return budget;
     }

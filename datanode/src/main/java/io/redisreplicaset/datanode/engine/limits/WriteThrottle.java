@@ -1,8 +1,11 @@
 package io.redisreplicaset.datanode.engine.limits;
 
 import io.redisreplicaset.datanode.buffer.SharedBytes;
+import io.redisreplicaset.datanode.command.DataType;
+import io.redisreplicaset.datanode.command.WriteFootprint;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.Transaction;
+import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.resp.Request;
@@ -119,6 +122,18 @@ public final class WriteThrottle {
     public boolean holds(Client client, Request request) {
         return (memory.hasSnapshot() && waitsForSnapshot(bytesToStore(client, request)))
                 || (isReclaiming() && waitsForReclaim(request.argumentBytes()));
+    }
+
+    /// Whether a write of an extended type must wait for the memory that it needs beyond its arguments.
+    public boolean holdsExtended(Client client, CommandSpec spec, Request request) {
+        if (!(spec.extendedType() instanceof DataType type && (protectsSnapshot() || use.evictsKeys()))) {
+            return false;
+        }
+        WriteFootprint footprint = type.footprint(use.settings(), keyspace.database(client.database()), spec, request);
+        // A write that can never fit is refused at once.
+        return footprint.addedBytes() < use.maxBytes()
+                && (waitsForSnapshot(footprint.addedBytes() + footprint.copiedBytes())
+                        || demand.holds(footprint.addedBytes()));
     }
 
     /// Whether a write of this size would wait. Unlike [#holds], this records no delay.

@@ -9,27 +9,24 @@ import org.jspecify.annotations.Nullable;
 
 /// BF.RESERVE, BF.ADD, BF.MADD and BF.INSERT.
 final class AddCommands {
-    private static final int MAX_RESERVE_ARGUMENTS = 7;
     private static final byte[] MADD = "BF.MADD".getBytes(StandardCharsets.US_ASCII);
 
     private AddCommands() {}
 
     static void reserve(Invocation in) {
-        if (in.count() > MAX_RESERVE_ARGUMENTS) {
-            throw ErrorReply.wrongArity(in.spec().name());
-        }
-        FilterOptions options = FilterOptions.ofReserve(in);
+        FilterDefaults defaults = FilterDefaults.of(in);
+        FilterOptions options = FilterOptions.ofReserve(in.request(), defaults);
         if (FilterLookup.optional(in, in.lookupWrite(1)) != null) {
             throw new ErrorReply("ERR item exists");
         }
-        FilterHeader header = options.header();
+        FilterHeader header = options.header(defaults);
         FilterAllocation.store(in, FilterAllocation.allocate(in, header, 0));
         in.propagateInstead(FilterChunks.creation(in.bytes(1), header));
         in.reply().ok();
     }
 
     static void add(Invocation in) {
-        Insertion.Outcome outcome = insert(in, FilterOptions.none(in)).getFirst();
+        Insertion.Outcome outcome = insert(in, FilterOptions.none(in.request())).getFirst();
         String error = errorOf(outcome);
         // Redis replicates an item that it has refused, so that is no failure of the stream.
         if (error != null && !in.client().isUpstream()) {
@@ -39,11 +36,11 @@ final class AddCommands {
     }
 
     static void addMany(Invocation in) {
-        reply(in, insert(in, FilterOptions.none(in)));
+        reply(in, insert(in, FilterOptions.none(in.request())));
     }
 
     static void insert(Invocation in) {
-        reply(in, insert(in, FilterOptions.ofInsert(in)));
+        reply(in, insert(in, FilterOptions.ofInsert(in.request())));
     }
 
     private static List<Insertion.Outcome> insert(Invocation in, FilterOptions options) {
@@ -63,7 +60,7 @@ final class AddCommands {
         if (!options.mayCreate()) {
             throw FilterLookup.notFound();
         }
-        FilterHeader header = options.header();
+        FilterHeader header = options.header(FilterDefaults.of(in));
         BloomFilter filter = FilterAllocation.allocate(in, header, 0);
         List<Insertion.Outcome> outcomes;
         try {

@@ -2,8 +2,12 @@ package io.redisreplicaset.datanode.type.bloom;
 
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.DataType;
+import io.redisreplicaset.datanode.command.WriteFootprint;
 import io.redisreplicaset.datanode.command.client.SourceServer;
+import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.config.Directive;
+import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.keyspace.Database;
 import io.redisreplicaset.datanode.memory.DataReader;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.value.CollectionValue;
@@ -61,6 +65,11 @@ public final class BloomType implements DataType {
     @Override
     public void register(CommandTable table) {
         BloomCommands.register(table);
+    }
+
+    @Override
+    public WriteFootprint footprint(Settings settings, Database database, CommandSpec spec, Request request) {
+        return FilterFootprint.of(settings, database, spec, request);
     }
 
     @Override

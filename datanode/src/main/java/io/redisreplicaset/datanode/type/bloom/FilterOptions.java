@@ -1,13 +1,14 @@
 package io.redisreplicaset.datanode.type.bloom;
 
+import static io.redisreplicaset.datanode.config.Directives.BLOOM_CAPACITY;
+import static io.redisreplicaset.datanode.config.Directives.BLOOM_ERROR_RATE;
+import static io.redisreplicaset.datanode.config.Directives.BLOOM_EXPANSION;
 import static io.redisreplicaset.datanode.config.Directives.MAX_BLOOM_CAPACITY;
-import static io.redisreplicaset.datanode.config.Directives.MAX_BLOOM_ERROR_RATE;
 import static io.redisreplicaset.datanode.config.Directives.MAX_BLOOM_EXPANSION;
 
-import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
-import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.resp.Request;
+import io.redisreplicaset.datanode.text.FloatText;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +16,9 @@ import org.jspecify.annotations.Nullable;
 /// The options of a command that may create a filter. They are parsed as loosely as in Redis, because an import must
 /// give each command the meaning that it had there.
 final class FilterOptions {
-    private final Invocation in;
+    private static final int MAX_RESERVE_ARGUMENTS = 7;
+
+    private final Request request;
     private @Nullable Double errorRate;
     private @Nullable Long capacity;
     private @Nullable Long expansion;
@@ -27,58 +30,64 @@ final class FilterOptions {
     private boolean mayCreate = true;
     private int firstItem = 2;
 
-    private FilterOptions(Invocation in) {
-        this.in = in;
+    private FilterOptions(Request request) {
+        this.request = request;
     }
 
     /// For BF.ADD and BF.MADD, which have none.
-    static FilterOptions none(Invocation in) {
-        return new FilterOptions(in);
+    static FilterOptions none(Request request) {
+        return new FilterOptions(request);
     }
 
-    /// Parses BF.RESERVE. Its keywords count wherever they are, even as the key.
-    static FilterOptions ofReserve(Invocation in) {
-        FilterOptions options = new FilterOptions(in);
-        options.parseErrorRate(2, "ERR bad error rate", "ERR error rate must be in the range (0.000000, 1.000000)");
-        options.capacity = inRange(in, 3, "capacity", 1, MAX_BLOOM_CAPACITY);
-        options.isNonScaling = indexOf(in, "nonscaling") >= 0;
-        int at = indexOf(in, "expansion") + 1;
-        if (at == in.count()) {
-            throw new ErrorReply("ERR no expansion");
+    // ---- BF.RESERVE, whose keywords count wherever they are, even as the key
+
+    static FilterOptions ofReserve(Request request, FilterDefaults defaults) {
+        if (request.count() > MAX_RESERVE_ARGUMENTS) {
+            throw ErrorReply.wrongArity("bf.reserve");
         }
-        if (at > 0) {
-            boolean expands = in.longArgument(at, Long.MIN_VALUE, Long.MAX_VALUE, "ERR bad expansion") != 0;
-            if (expands && (options.isNonScaling || forbidsScaling(in))) {
-                throw new ErrorReply("Nonscaling filters cannot expand");
-            }
-            options.expansion = inRange(in, at, "expansion", 0, MAX_BLOOM_EXPANSION);
-        }
+        FilterOptions options = new FilterOptions(request);
+        options.parseReserve(defaults);
         return options;
     }
 
-    /// A replicated command has passed this check with its master's directive.
-    private static boolean forbidsScaling(Invocation in) {
-        return !in.client().isUpstream() && in.node().settings().getLong(Directives.BLOOM_EXPANSION) == 0;
+    private void parseReserve(FilterDefaults defaults) {
+        errorRate = errorRate(2, "ERR bad error rate", "ERR error rate must be in the range (0.000000, 1.000000)");
+        capacity = inRange(integer(3, "ERR bad capacity"), 1, MAX_BLOOM_CAPACITY, "capacity");
+        isNonScaling = indexOf("nonscaling") >= 0;
+        int at = indexOf("expansion") + 1;
+        if (at == request.count()) {
+            throw new ErrorReply("ERR no expansion");
+        }
+        if (at > 0) {
+            long factor = integer(at, "ERR bad expansion");
+            if (factor != 0 && (isNonScaling || defaults.forbidsScaling())) {
+                throw new ErrorReply("Nonscaling filters cannot expand");
+            }
+            expansion = inRange(factor, 0, MAX_BLOOM_EXPANSION, "expansion");
+        }
     }
 
-    private static int indexOf(Invocation in, String keyword) {
-        return IntStream.range(1, in.count())
-                .filter(i -> in.is(i, keyword))
+    private int indexOf(String keyword) {
+        return IntStream.range(1, request.count())
+                .filter(i -> request.is(i, keyword))
                 .findFirst()
                 .orElse(-1);
     }
 
-    private static long inRange(Invocation in, int at, String name, long min, long max) {
-        in.longArgument(at, Long.MIN_VALUE, Long.MAX_VALUE, "ERR bad " + name);
-        return in.longArgument(at, min, max, "ERR " + name + " must be in the range [" + min + ", " + max + "]");
+    private static long inRange(long value, long min, long max, String name) {
+        if (value < min || value > max) {
+            throw new ErrorReply("ERR " + name + " must be in the range [" + min + ", " + max + "]");
+        }
+        return value;
     }
 
-    /// Parses BF.INSERT, whose keywords are recognized by as few letters as tell them apart.
-    static FilterOptions ofInsert(Invocation in) {
-        FilterOptions options = new FilterOptions(in);
+    // ---- BF.INSERT, whose keywords are recognized by as few letters as distinguish them
+
+    static FilterOptions ofInsert(Request request) {
+        FilterOptions options = new FilterOptions(request);
         options.yieldsToDirective = true;
         int at = 2;
-        while (at < in.count() && letter(in, at, 0) != 'i') {
+        while (at < request.count() && options.letter(at, 0) != 'i') {
             at = options.parseInsertOption(at);
         }
         options.firstItem = options.argumentAfter(at);
@@ -87,19 +96,19 @@ final class FilterOptions {
 
     /// Returns the index of the next option.
     private int parseInsertOption(int at) {
-        char first = letter(in, at, 0);
+        char first = letter(at, 0);
         if (first == 'n') {
-            boolean isNoCreate = letter(in, at, 2) == 'c';
+            boolean isNoCreate = letter(at, 2) == 'c';
             mayCreate &= !isNoCreate;
             isNonScaling |= !isNoCreate;
             return at + 1;
         }
         if (first == 'c') {
-            capacity = in.longArgument(argumentAfter(at), 1, MAX_BLOOM_CAPACITY, "Bad capacity");
-        } else if (first == 'e' && letter(in, at, 1) == 'r') {
-            parseErrorRate(argumentAfter(at), "Bad error rate", "Bad error rate");
+            capacity = integer(argumentAfter(at), 1, MAX_BLOOM_CAPACITY, "Bad capacity");
+        } else if (first == 'e' && letter(at, 1) == 'r') {
+            errorRate = errorRate(argumentAfter(at), "Bad error rate", "Bad error rate");
         } else if (first == 'e') {
-            expansion = in.longArgument(argumentAfter(at), 0, MAX_BLOOM_EXPANSION, "Bad expansion");
+            expansion = integer(argumentAfter(at), 0, MAX_BLOOM_EXPANSION, "Bad expansion");
         } else {
             throw new ErrorReply("Unknown argument received");
         }
@@ -107,27 +116,41 @@ final class FilterOptions {
     }
 
     private int argumentAfter(int at) {
-        if (at + 1 >= in.count()) {
-            throw ErrorReply.wrongArity(in.spec().name());
+        if (at + 1 >= request.count()) {
+            throw ErrorReply.wrongArity("bf.insert");
         }
         return at + 1;
     }
 
     /// A letter of an argument in lower case; 0 beyond its end.
-    private static char letter(Invocation in, int at, int position) {
-        Request request = in.request();
+    private char letter(int at, int position) {
         return position < request.length(at)
                 ? Character.toLowerCase((char) (request.buffer()[request.offset(at) + position] & 0xFF))
                 : 0;
     }
 
-    private void parseErrorRate(int at, String malformed, String outOfRange) {
-        double rate = in.doubleArgument(at, malformed);
-        if (rate <= 0 || rate >= 1) {
-            throw new ErrorReply(outOfRange);
-        }
-        errorRate = rate;
+    // ---- Numbers
+
+    private long integer(int at, String error) {
+        return integer(at, Long.MIN_VALUE, Long.MAX_VALUE, error);
     }
+
+    private long integer(int at, long min, long max, String error) {
+        if (!request.isLong(at) || request.asLong(at) < min || request.asLong(at) > max) {
+            throw new ErrorReply(error);
+        }
+        return request.asLong(at);
+    }
+
+    private double errorRate(int at, String malformed, String outOfRange) {
+        double rate = FloatText.parse(request.buffer(), request.offset(at), request.length(at));
+        if (!(rate > 0 && rate < 1)) {
+            throw new ErrorReply(Double.isNaN(rate) ? malformed : outOfRange);
+        }
+        return rate;
+    }
+
+    // ---- The result
 
     boolean mayCreate() {
         return mayCreate;
@@ -138,28 +161,14 @@ final class FilterOptions {
     }
 
     /// Returns the header of the new filter. Only this reads the defaults, so they do not matter if the key exists.
-    FilterHeader header() {
-        double rate = errorRate != null ? capped(errorRate) : FilterDefaults.get(in, Directives.BLOOM_ERROR_RATE);
-        long items = capacity != null ? capacity : FilterDefaults.get(in, Directives.BLOOM_CAPACITY);
-        long factor = expansion != null ? expansion : FilterDefaults.get(in, Directives.BLOOM_EXPANSION);
-        boolean scales = !isNonScaling
-                && factor != 0
-                && !(yieldsToDirective && FilterDefaults.get(in, Directives.BLOOM_EXPANSION) == 0);
+    FilterHeader header(FilterDefaults defaults) {
+        double rate = errorRate != null ? defaults.capped(errorRate) : defaults.get(BLOOM_ERROR_RATE);
+        long items = capacity != null ? capacity : defaults.get(BLOOM_CAPACITY);
+        long factor = expansion != null ? expansion : defaults.get(BLOOM_EXPANSION);
+        boolean scales = !isNonScaling && factor != 0 && !(yieldsToDirective && defaults.get(BLOOM_EXPANSION) == 0);
         // The error rates of all sub-filters add up to the requested one.
         Shape shape = Shape.of(items, scales ? rate / 2 : rate)
                 .orElseThrow(() -> new ErrorReply("ERR could not create filter"));
         return new FilterHeader(scales, factor, List.of(new FilterHeader.SubFilter(shape, 0)));
-    }
-
-    private double capped(double rate) {
-        if (rate > MAX_BLOOM_ERROR_RATE
-                && !in.client()
-                        .foreignSource()
-                        .map(SourceDefaults::capsErrorRate)
-                        .orElse(true)) {
-            throw new ErrorReply("ERR it creates a Bloom filter with an error rate above " + MAX_BLOOM_ERROR_RATE
-                    + ", which RedisBloom 8 lowers and the source does not");
-        }
-        return Math.min(rate, MAX_BLOOM_ERROR_RATE);
     }
 }

@@ -78,7 +78,7 @@ final class Insertion {
     }
 
     /// The sub-filters for `missing` more items. Fewer are used if items repeat, or collide with each other.
-    private static List<FilterHeader.SubFilter> growthFor(FilterReader reader, long missing) {
+    static List<FilterHeader.SubFilter> growthFor(FilterReader reader, long missing) {
         long uncovered = missing - reader.freeCapacity();
         if (uncovered <= 0 || !reader.scales()) {
             return List.of();

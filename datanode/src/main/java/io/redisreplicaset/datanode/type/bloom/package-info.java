@@ -16,7 +16,7 @@
 /// | wiring | [BloomType] |
 /// | sizes and hashes | [Shape], [ItemHash] |
 /// | commands | [BloomCommands] defines them; [AddCommands], [QueryCommands] and [ChunkCommands] run them |
-/// | creating and growing | [FilterOptions], [FilterAllocation], [Insertion] |
+/// | creating and growing | [FilterOptions], [FilterFootprint], [FilterAllocation], [Insertion] |
 /// | RDB | [FilterFields], [FilterDecoder], [FilterLoader] |
 /// | plain AOF, slot migration | [FilterHeader], [FilterChunks] |
 /// | imports | [FilterDefaults], [SourceDefaults] |

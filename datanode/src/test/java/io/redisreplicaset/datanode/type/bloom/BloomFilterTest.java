@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.redisreplicaset.datanode.engine.ClientUnderTest;
 import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
+import io.redisreplicaset.datanode.engine.limits.MemoryBudget;
 import io.redisreplicaset.datanode.engine.snapshot.InMemorySnapshotBlocks;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoad;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoads;
@@ -183,6 +184,44 @@ final class BloomFilterTest {
         assertThat(client.send("BF.MADD f " + items("item", 100)))
                 .doesNotContain(":1")
                 .startsWith("[:0");
+    }
+
+    @Test
+    void an_addition_waits_if_the_snapshot_has_no_memory_for_a_block_per_hash() {
+        client.send("BF.RESERVE large 0.01 14000000");
+        client.send("BF.RESERVE small 0.01 10000");
+        node.leaveFree(14 << 20);
+        memory.beginSnapshot(50 << 20);
+        node.core.memoryLimits().writeThrottle().snapshotBegan(node.clock.nanos());
+
+        assertThat(client.send("BF.MADD small " + items("item", 500))).startsWith("[:1");
+        assertThat(client.send("BF.ADD large a")).isEqualTo(":1");
+        assertThat(client.send("BF.MADD large " + items("item", 500))).isEmpty();
+        assertThat(memory.hasSnapshot()).isTrue();
+
+        memory.endSnapshot();
+        node.advanceTime(1);
+        assertThat(client.received()).startsWith("[:1");
+    }
+
+    @Test
+    void a_full_cache_evicts_keys_before_it_creates_or_grows_a_large_filter() {
+        node.core.memoryLimits().use().budget(MemoryBudget.ofStore(100 << 20));
+        client.send("CONFIG SET maxmemory-policy volatile-lru");
+        client.send("BF.RESERVE grown 0.0001 300 EXPANSION 32768");
+        client.send("BF.MADD grown " + items("item", 300));
+
+        for (String write : List.of("BF.RESERVE new 0.01 20000000", "BF.ADD grown more")) {
+            for (int i = 0; i < 3000; i++) {
+                client.send("SET", "page" + i, "v".repeat(32_000), "EX", "1000");
+            }
+            String reply = client.send(write);
+            for (int i = 0; i < 1000 && reply.isEmpty(); i++) {
+                node.advanceTime(1);
+                reply = client.received();
+            }
+            assertThat(reply).as(write).isIn("+OK", ":1");
+        }
     }
 
     @Test
