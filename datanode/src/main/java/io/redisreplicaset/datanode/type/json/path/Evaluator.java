@@ -43,7 +43,13 @@ final class Evaluator {
         if (next == segments.size()) {
             return visitor.visit(node, at);
         }
-        return !node.kind().isContainer() || select(segments.get(next), next + 1, node, at);
+        if (!node.kind().isContainer()) {
+            return true;
+        }
+        budget.enter();
+        boolean goesOn = select(segments.get(next), next + 1, node, at);
+        budget.leave();
+        return goesOn;
     }
 
     private boolean select(Segment segment, int next, JsonNode container, @Nullable JsonLocation at) {
@@ -115,17 +121,15 @@ final class Evaluator {
     }
 
     private boolean selectDescendants(int next, JsonNode container, @Nullable JsonLocation at) {
-        if (!select(next, container, at)) {
-            return false;
-        }
-        for (JsonChildren children = container.children(); children.next(); ) {
+        boolean goesOn = select(next, container, at);
+        budget.enter();
+        for (JsonChildren children = container.children(); goesOn && children.next(); ) {
             budget.spend(1);
             JsonNode child = children.value();
-            if (child.kind().isContainer() && !selectDescendants(next, child, locationOf(children, container, at))) {
-                return false;
-            }
+            goesOn = !child.kind().isContainer() || selectDescendants(next, child, locationOf(children, container, at));
         }
-        return true;
+        budget.leave();
+        return goesOn;
     }
 
     private @Nullable JsonLocation locationOf(JsonChildren children, JsonNode container, @Nullable JsonLocation at) {

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 public class PathBudget {
     private long allowedSteps = PathLimits.BASE_STEPS;
     private long steps;
+    private int levels;
     private int heldMatches;
     private long largestCopyBytes;
 
@@ -20,7 +21,7 @@ public class PathBudget {
     public PathBudget() {}
 
     /// Returns the budget of a command, which adds its time limit and the data node's free memory. Our master's stream
-    /// and the AOF have no limit, because their commands have already succeeded once.
+    /// and the AOF have no limit on work or heap, because their commands have already succeeded once.
     public static PathBudget of(Invocation in) {
         boolean isReplayed =
                 in.client().isUpstream() && in.client().foreignSource().isEmpty();
@@ -29,6 +30,18 @@ public class PathBudget {
 
     void allowSearchOf(JsonNode document) {
         unmeasured = document;
+        levels = 0;
+    }
+
+    void enter() {
+        if (++levels > PathLimits.MAX_LEVELS) {
+            throw PathLimits.exceeded(
+                    "descends through more than " + PathLimits.MAX_LEVELS + " levels with its filters");
+        }
+    }
+
+    void leave() {
+        levels--;
     }
 
     void spend(long moreSteps) {

@@ -11,10 +11,13 @@ public final class PathLimits {
     /// The segments of a path, or of a path within a filter. A document has fewer levels.
     public static final int MAX_SEGMENTS = 512;
 
-    /// The filters within each other. Each may descend through the whole document, which takes stack.
     public static final int MAX_NESTED_FILTERS = 8;
 
     public static final int MAX_NESTED_PARENTHESES = 64;
+
+    /// The containers that an evaluation may be within at once, which bounds its stack. Only filters can reach this,
+    /// because each path from `$` descends through the document again.
+    public static final int MAX_LEVELS = 384;
 
     /// The matches that a command may hold on the heap, as a write does. Reads visit them one by one.
     public static final int MAX_HELD_MATCHES = 4_000_000;

@@ -112,7 +112,7 @@ final class JsonPathTest {
     }
 
     @Test
-    void the_deepest_filters_on_the_deepest_document_fit_on_the_stack() {
+    void filters_that_descend_again_and_again_are_refused_before_the_stack_ends() {
         String down = "[*]".repeat(JsonDocument.MAX_DEPTH - 1);
         int parentheses = PathLimits.MAX_NESTED_PARENTHESES / PathLimits.MAX_NESTED_FILTERS;
         String text = "$" + down + "[0]";
@@ -121,7 +121,8 @@ final class JsonPathTest {
                     + ")".repeat(parentheses) + "]";
         }
 
-        assertThat(get(deepestArray(), text)).isEqualTo("[1]");
+        assertThat(get(deepestArray(), text)).contains("more than 384 levels");
+        assertThat(get(deepestArray(), "$" + down + "[?@==$" + down + "[0]]")).isEqualTo("[1]");
     }
 
     @Test
