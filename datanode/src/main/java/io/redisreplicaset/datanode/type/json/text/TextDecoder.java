@@ -7,7 +7,6 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.async.ByteArrayFeeder;
-import com.fasterxml.jackson.core.io.JsonEOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -246,12 +245,11 @@ public final class TextDecoder implements JsonDecoder {
         }
     }
 
-    /// Jackson's own messages quote the input and name its options, so they are not for clients.
     private InvalidJsonException invalid(IOException malformed) {
         if (isComplete) {
             return invalid("trailing characters");
         }
-        return invalid(malformed instanceof JsonEOFException ? "EOF while parsing a value" : "expected value");
+        return invalid(SyntaxErrors.reason(malformed, parser.getParsingContext()));
     }
 
     private InvalidJsonException invalid(String reason) {

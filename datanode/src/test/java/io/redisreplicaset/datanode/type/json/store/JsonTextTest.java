@@ -117,6 +117,24 @@ final class JsonTextTest {
     }
 
     @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            a         | expected value at line 1 column 1
+            [1        | EOF while parsing a list at line 1 column 2
+            {         | EOF while parsing an object at line 1 column 1
+            {a:1}     | key must be a string at line 1 column 2
+            [1 2]     | expected `,` or `]` at line 1 column 4
+            {"a" 1}   | expected `:` at line 1 column 6
+            {"a":1 2} | expected `,` or `}` at line 1 column 8
+            01        | invalid number at line 1 column 2
+            1e400     | number out of range at line 1 column 5
+            1 2       | trailing characters at line 1 column 3
+            "\\x"     | invalid escape at line 1 column 3
+            """)
+    void an_error_has_the_reason_and_the_position(String text, String message) {
+        assertThatThrownBy(() -> store.input(text)).hasMessage(message);
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"80", "c0af", "c3", "e080af", "eda080", "f08080af", "f4908080", "ff"})
     void malformed_utf8_is_refused(String hex) {
         byte[] text = HexFormat.of().parseHex("22" + hex + "22");
