@@ -45,6 +45,7 @@ final class PropagationTest {
                         "propagation",
                         "propagation-of-elements",
                         "propagation-of-expiry",
+                        "propagation-of-json",
                         "propagation-of-streams",
                         "propagation-since-7.0")
                 .flatMap(file -> Transcript.read(file).stream())

@@ -47,6 +47,7 @@ final class TranscriptTest {
             "hashes",
             "hotkeys",
             "hyperloglog",
+            "json",
             "keys",
             "latency",
             "later-types",

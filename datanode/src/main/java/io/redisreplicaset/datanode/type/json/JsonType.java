@@ -1,12 +1,12 @@
 package io.redisreplicaset.datanode.type.json;
 
-import java.util.Optional;
-import io.redisreplicaset.datanode.command.client.SourceServer;
-import io.redisreplicaset.datanode.resp.Request;
-import io.redisreplicaset.datanode.type.json.dialect.JsonImportRules;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.DataType;
+import io.redisreplicaset.datanode.command.client.SourceServer;
 import io.redisreplicaset.datanode.memory.DataReader;
+import io.redisreplicaset.datanode.resp.Request;
+import io.redisreplicaset.datanode.type.json.command.JsonCommands;
+import io.redisreplicaset.datanode.type.json.dialect.JsonImportRules;
 import io.redisreplicaset.datanode.type.json.store.JsonBuilder;
 import io.redisreplicaset.datanode.type.json.store.JsonDocument;
 import io.redisreplicaset.datanode.type.json.store.JsonNode;
@@ -18,6 +18,7 @@ import io.redisreplicaset.datanode.value.ValueParts;
 import io.redisreplicaset.datanode.value.extended.CommandSource;
 import io.redisreplicaset.datanode.value.extended.FieldSink;
 import io.redisreplicaset.datanode.value.extended.FieldSource;
+import java.util.Optional;
 
 /// The data type `ReJSON-RL` of Redis's module `ReJSON`. It saves documents as text, which RedisJSON and valkey-json
 /// both load.
@@ -58,7 +59,9 @@ public final class JsonType implements DataType {
     }
 
     @Override
-    public void register(CommandTable table) {}
+    public void register(CommandTable table) {
+        JsonCommands.register(table, this);
+    }
 
     @Override
     public ExtendedValue open(ValueParts parts, int root, CollectionValue.Holder holder) {

@@ -42,6 +42,15 @@ final class SlotRoutingTest {
     }
 
     @Test
+    void json_commands_are_routed_by_all_their_keys() {
+        assertThat(shard.ask("JSON.MGET b c $")).isEqualTo(CROSS_SLOT);
+        assertThat(shard.ask("JSON.MSET b $ 1 c $ 2")).isEqualTo(CROSS_SLOT);
+        assertThat(shard.ask("JSON.MGET a {a}1 $")).isEqualTo(MOVED_A);
+        assertThat(shard.ask("JSON.DEBUG MEMORY a")).isEqualTo(MOVED_A);
+        assertThat(shard.ask("JSON.MSET b $ 1 {b}1 $ 2")).isEqualTo("+OK");
+    }
+
+    @Test
     void authentication_is_checked_before_a_redirect_reveals_an_address() {
         client.send("CONFIG SET requirepass secret");
         assertThat(shard.ask("GET a")).startsWith("-NOAUTH");

@@ -55,6 +55,13 @@ public final class RandomWrites {
             XADD @once IDMP @producer $count * field $value; XCFGSET @once IDMP-MAXSIZE $count
             BF.RESERVE @bloom 0.001 $millis; BF.RESERVE @bloom 0.000001 30000; BF.ADD @bloom $value
             BF.MADD @bloom ... $member; BF.INSERT @bloom CAPACITY $count ITEMS ... $millis; BF.LOADCHUNK @bloom 6 bits
+            JSON.SET @json $ {"n":1,"t":true,"s":"","l":[0,1,2],"o":{}} NX; JSON.SET @json $.o.m $string
+            JSON.MSET @json $ {"n":1,"t":true,"s":"","l":[0,1,2],"o":{}} @json $ {"n":2,"t":true,"s":"","l":[0],"o":{}}
+            JSON.MERGE @json $.o {"m":null,"p":{"n":1}}; JSON.DEL @json $.l[0]; JSON.FORGET @json $.l[-1]
+            JSON.NUMINCRBY @json $..n $count; JSON.NUMMULTBY @json $.l[*] 0.5; JSON.NUMPOWBY @json $.n 0.5
+            JSON.TOGGLE @json $.t; JSON.STRAPPEND @json $.s $string; JSON.CLEAR @json $['n','o']
+            JSON.ARRAPPEND @json $.l ... $count $string; JSON.ARRINSERT @json $.l 0 ... $millis
+            JSON.ARRPOP @json $.l $count; JSON.ARRTRIM @json $.l 1 400
             MSETEX 2 @string $value @string $value PX $millis; DELEX @number IFNE 1; INCREX @number PX $millis
             PEXPIRE $any $millis; PERSIST $any; COPY $any @other REPLACE; MOVE $any $database; SELECT $database
             EXPIREAT $any 4000000000; PEXPIREAT $any 4000000000000; EVAL redis.call('incr',KEYS[1]) 1 @number
@@ -70,7 +77,7 @@ public final class RandomWrites {
 
     private static final List<String> FLUSHES = patterns("FLUSHDB; FLUSHALL ASYNC");
     private static final List<String> TYPES =
-            List.of("string", "hll", "list", "set", "hash", "zset", "stream", "bloom");
+            List.of("string", "hll", "list", "set", "hash", "zset", "stream", "bloom", "json");
 
     /// The commands that have changed something, named as the command table names them.
     final Set<String> effective = new TreeSet<>();
@@ -125,6 +132,7 @@ public final class RandomWrites {
         return switch (pattern) {
             case "$any" -> word("@" + oneOf(TYPES));
             case "$value" -> "v".repeat(random.nextInt(random.nextInt(150) == 0 ? 70_000 : 70)) + random.nextInt();
+            case "$string" -> "\"" + word("$value") + "\"";
             case "$member" -> "m" + random.nextInt(600);
             case "$count" -> Integer.toString(1 + random.nextInt(12));
             case "$millis" -> Integer.toString(1 + random.nextInt(5000));

@@ -1,0 +1,203 @@
+package io.redisreplicaset.datanode.type.json.command;
+
+import io.redisreplicaset.datanode.buffer.BufferMemory;
+import io.redisreplicaset.datanode.command.CommandHandler;
+import io.redisreplicaset.datanode.command.HeapBudget;
+import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.keyspace.StoredKey;
+import io.redisreplicaset.datanode.type.json.dialect.JsonImportRules;
+import io.redisreplicaset.datanode.type.json.path.Match;
+import io.redisreplicaset.datanode.type.json.store.JsonDocument;
+import io.redisreplicaset.datanode.type.json.store.JsonEdits;
+import io.redisreplicaset.datanode.type.json.store.JsonInput;
+import io.redisreplicaset.datanode.type.json.store.JsonLocation;
+import io.redisreplicaset.datanode.type.json.store.JsonNode;
+import io.redisreplicaset.datanode.type.json.text.FloatPrecision;
+import io.redisreplicaset.datanode.type.json.text.InvalidJsonException;
+import io.redisreplicaset.datanode.value.CollectionValue;
+import io.redisreplicaset.datanode.value.ExtendedType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/// The plan of one write command. Its handler queues edits and their [Effect]s, and writes the reply. Nothing changes
+/// until the handler has returned and all memory is reserved, so a command that fails has changed nothing.
+final class JsonWrite implements AutoCloseable {
+    /// The heap that is planned for one edit: its target, its result, the queued edit and its effect.
+    private static final int EDIT_HEAP_BYTES = 224 + JsonEdits.HEAP_BYTES_PER_EDIT;
+
+    /// The heap of a parsed argument, besides its bytes.
+    private static final int INPUT_HEAP_BYTES = 160;
+
+    /// A larger parsed argument is off the heap.
+    private static final int MAX_HEAP_INPUT_BYTES = 8 * 1024;
+
+    /// The record of a key and its share of the hash table, besides its name.
+    private static final int KEY_BYTES = 128;
+
+    /// Turns the planning part of a command into its handler.
+    record Factory(ExtendedType type, JsonCodec codec) {
+        /// @param event the keyspace notification for each changed key
+        CommandHandler handler(String event, BiConsumer<Invocation, JsonWrite> plan) {
+            return in -> {
+                JsonImportRules.checkDocuments(in);
+                try (JsonWrite write = new JsonWrite(this, in)) {
+                    plan.accept(in, write);
+                    write.commit(event);
+                } catch (InvalidJsonException tooDeep) {
+                    throw new ErrorReply("ERR " + tooDeep.getMessage());
+                }
+            };
+        }
+    }
+
+    private record Creation(int keyIndex, JsonDocument document) {}
+
+    private final Factory factory;
+    private final Invocation in;
+    private final HeapBudget budget;
+    private final JsonEdits edits;
+    private final List<JsonInput> inputs = new ArrayList<>();
+    private final List<Effect> effects = new ArrayList<>();
+
+    /// The new documents that no key owns yet.
+    private final List<Creation> creations = new ArrayList<>();
+
+    private long inputBytes;
+    private @Nullable StoredKey deleted;
+    private @Nullable JsonNode operand;
+
+    private JsonWrite(Factory factory, Invocation in) {
+        this.factory = factory;
+        this.in = in;
+        this.budget = new HeapBudget(in);
+        this.edits = new JsonEdits(in.node().keyspace().values(), CollectionValue::discard);
+    }
+
+    /// See [JsonCodec#readValue]. The result is closed with this plan.
+    JsonInput readValue(int index, @Nullable FloatPrecision precision) {
+        return keep(factory.codec().readValue(in, index, precision));
+    }
+
+    /// The command's only operand. It is parsed on first use, because RedisJSON accepts any text if nothing matches.
+    JsonNode operand(int index) {
+        if (operand == null) {
+            operand = keep(factory.codec().readOperand(in, index)).node();
+        }
+        return operand;
+    }
+
+    private JsonInput keep(JsonInput input) {
+        inputs.add(input);
+        long bytes = input.node().memoryBytes();
+        inputBytes += bytes;
+        budget.take(INPUT_HEAP_BYTES + Math.min(bytes, MAX_HEAP_INPUT_BYTES));
+        return input;
+    }
+
+    /// Finds the matches of a path, and accounts for an edit of each.
+    List<Match> locate(PathArgument path, JsonDocument document) {
+        List<Match> matches = path.locate(document.node());
+        budget.take((long) matches.size() * EDIT_HEAP_BYTES);
+        in.spend(matches.size());
+        return matches;
+    }
+
+    /// Accounts for the heap and the time of an edit at a location that is not a match.
+    void consider(JsonLocation location) {
+        byte[] name = location.isRoot() ? null : location.name();
+        budget.take(EDIT_HEAP_BYTES + (name == null ? 0L : name.length));
+        in.spend(1);
+    }
+
+    JsonEdits edits() {
+        return edits;
+    }
+
+    /// Queues storing a new document under a key. An existing key keeps its TTL.
+    JsonDocument create(int keyIndex, JsonInput value) {
+        JsonDocument document = value.toDocument(factory.type());
+        creations.add(new Creation(keyIndex, document));
+        return document;
+    }
+
+    /// Queues the deletion of the first key, with its effect.
+    void delete(StoredKey key) {
+        deleted = key;
+        add(Effect.of(Effect.Name.DEL, JsonLocation.ROOT));
+    }
+
+    /// Adds the effect of queued edits. It must be valid after the effects before it, because a replica that fails to
+    /// apply it needs a full sync.
+    void add(Effect effect) {
+        in.spend(1);
+        effects.add(effect);
+    }
+
+    private void commit(String event) {
+        if (effects.isEmpty()) {
+            return;
+        }
+        // A command from an upstream is forwarded as it came.
+        boolean propagatesEffects = !in.client().isUpstream();
+        if (propagatesEffects && effects.size() > 1) {
+            requireBufferSpace();
+        }
+        applyEdits();
+        int lastKey = 0;
+        for (Effect effect : effects) {
+            if (effect.keyIndex() != lastKey) {
+                lastKey = effect.keyIndex();
+                in.touched(lastKey);
+                in.event(KeyspaceEvents.MODULE, event, lastKey);
+            }
+            if (propagatesEffects) {
+                effect.propagate(in);
+            }
+        }
+        in.changed(effects.size());
+    }
+
+    /// The dispatcher has reserved buffers only for the size of the request.
+    private void requireBufferSpace() {
+        long bytes = 0;
+        for (Effect effect : effects) {
+            long effectBytes = effect.bufferBytes(in.request());
+            in.spend(JsonCodec.steps(effectBytes));
+            bytes += effectBytes;
+        }
+        if (bytes > BufferMemory.CHUNK_BYTES && !in.node().changeBuffer().hasSpace(0, bytes)) {
+            throw HeapBudget.tooManyChanges();
+        }
+    }
+
+    private void applyEdits() {
+        long keyBytes = 0;
+        for (Creation creation : creations) {
+            keyBytes += KEY_BYTES + (long) in.request().length(creation.keyIndex());
+        }
+        edits.reserve(keyBytes);
+        edits.apply();
+        // The edits come first, because they may refer to a document that a later part of JSON.MSET replaces.
+        for (Creation creation : creations) {
+            in.put(creation.keyIndex(), creation.document(), StoredKey.SAME_EXPIRY);
+        }
+        creations.clear();
+        if (deleted != null) {
+            in.database().remove(deleted);
+        }
+    }
+
+    @Override
+    public void close() {
+        creations.forEach(creation -> creation.document().discard());
+        inputs.forEach(JsonInput::close);
+        if (effects.size() > 1 || inputBytes > MAX_HEAP_INPUT_BYTES) {
+            // The command may have taken more than the size of its request from the memory reserved for writes.
+            in.node().keyspace().wasFilled();
+        }
+    }
+}

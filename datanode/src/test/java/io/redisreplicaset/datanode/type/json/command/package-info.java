@@ -1,0 +1,4 @@
+@NullMarked
+package io.redisreplicaset.datanode.type.json.command;
+
+import org.jspecify.annotations.NullMarked;
