@@ -21,11 +21,6 @@ final class ChunkTree {
     static final int MAX_CHUNK_ELEMENTS = 128;
     private static final int MAX_CHUNK_MEMBERS = 32;
 
-    /// The memory of an empty [CountedBTree], and of a chunk besides its content.
-    private static final int EMPTY_BTREE_BYTES = 536;
-
-    private static final int CHUNK_OVERHEAD_BYTES = 32;
-
     /// Ignores removed trees, for values that move elsewhere.
     static final IntConsumer KEEP = _ -> {};
 
@@ -51,12 +46,13 @@ final class ChunkTree {
     static ChunkTree create(ValueParts parts, int tag) {
         Memory memory = parts.memory();
         boolean isObject = tag == Packed.OBJECT_TREE;
+        long usedBefore = memory.usedBytes();
         int reference = memory.allocate(TreeHeader.BYTES);
         long header = memory.at(reference);
         memory.fill(header, TreeHeader.BYTES, (byte) 0);
         memory.putInt(header + TreeHeader.CHUNKS, CountedBTree.create(memory, true));
         memory.putInt(header + TreeHeader.INDEX, isObject ? CountedBTree.create(memory, false) : 0);
-        memory.putLong(header + TreeHeader.FOOTPRINT, TreeHeader.BYTES + (isObject ? 2L : 1L) * EMPTY_BTREE_BYTES);
+        memory.putLong(header + TreeHeader.FOOTPRINT, memory.usedBytes() - usedBefore);
         memory.putLong(header + TreeHeader.TEXT_BYTES, Extent.PUNCTUATION_BYTES);
         memory.putByte(header + TreeHeader.TAG, (byte) tag);
         return new ChunkTree(parts, reference, null);
@@ -124,7 +120,7 @@ final class ChunkTree {
     // --- adding. The tree takes over the trees among the added values ---
 
     void appendText(byte[] text, int from, int to) {
-        grow(to - from, Extent.escapedLength(PackedBuffer.wrap(text), from, to));
+        long usedBefore = memory.usedBytes();
         int at = from;
         TreeCursor last = lastChunkWithSpace(CHUNK_BYTES);
         if (last != null && at < to) {
@@ -137,9 +133,9 @@ final class ChunkTree {
         while (at < to) {
             int count = Math.min(to - at, CHUNK_BYTES);
             chunks.at(size()).insertBefore(0, Block.create(memory, text, at, at + count, false), count);
-            grow(CHUNK_OVERHEAD_BYTES, 0);
             at += count;
         }
+        grow(memory.usedBytes() - usedBefore, Extent.escapedLength(PackedBuffer.wrap(text), from, to));
     }
 
     /// Appends the entries from `from` to the end of the buffer.
@@ -164,9 +160,9 @@ final class ChunkTree {
 
     private void appendChunk(long id, PackedBuffer entries, int from, int to, int count) {
         Extent extent = Extent.of(memory, entries, from, to);
-        boolean hasTrees = extent.footprint() > to - from;
-        chunks.at(size()).insertBefore(id, Block.create(memory, entries.bytes(), from, to, hasTrees), count);
-        grow(extent.footprint() + CHUNK_OVERHEAD_BYTES, extent.textBytes());
+        long usedBefore = memory.usedBytes();
+        chunks.at(size()).insertBefore(id, Block.create(memory, entries.bytes(), from, to, extent.hasTrees()), count);
+        grow(memory.usedBytes() - usedBefore + extent.treeBytes(), extent.textBytes());
     }
 
     void insertElement(int position, PackedBuffer element) {
@@ -193,24 +189,30 @@ final class ChunkTree {
             splice(old.chunk(), old.at(), Packed.skip(memory, old.at(), 2), member, 0, removed);
             return;
         }
-        grow(MemberIndex.ENTRY_BYTES, 0);
         TreeCursor last = lastChunkWithSpace(MAX_CHUNK_MEMBERS);
         if (last == null) {
             long id = size() == 0 ? 0 : chunks.at(size() - 1L).number() + MAX_CHUNK_MEMBERS;
-            index().add(hash, id);
+            addToIndex(hash, id);
             appendChunk(id, member, 0, member.length(), 1);
         } else {
-            index().add(hash, last.number());
+            addToIndex(hash, last.number());
             long end = Block.end(memory, last.record());
             splice(last, end, end, member, 1, KEEP);
         }
     }
 
+    private void addToIndex(int hash, long chunkId) {
+        long usedBefore = memory.usedBytes();
+        index().add(hash, chunkId);
+        grow(memory.usedBytes() - usedBefore, 0);
+    }
+
     // --- removing ---
 
     void removeMember(Entry member, byte[] name, IntConsumer removed) {
+        long usedBefore = memory.usedBytes();
         index().remove(index().hash(name), member.chunk().number());
-        grow(-MemberIndex.ENTRY_BYTES, 0);
+        grow(memory.usedBytes() - usedBefore, 0);
         splice(member.chunk(), member.at(), Packed.skip(memory, member.at(), 2), new PackedBuffer(0), -1, removed);
     }
 
@@ -237,22 +239,24 @@ final class ChunkTree {
         int block = chunk.record();
         Extent gained = Extent.of(memory, added, 0, added.length());
         Extent lost = Extent.of(memory, memory, from, to);
-        grow(gained.footprint() - lost.footprint(), gained.textBytes() - lost.textBytes());
-        if (lost.footprint() > to - from) {
+        if (lost.hasTrees()) {
             Packed.forEachTree(memory, from, to, removed);
         }
+        long usedBefore = memory.usedBytes();
         int count = chunk.weight() + addedEntries;
         if (count == 0) {
             chunk.remove();
             memory.free(block);
-            grow(-CHUNK_OVERHEAD_BYTES, 0);
-            return;
+        } else {
+            int changed = Block.splice(memory, block, from, to, added, gained.hasTrees());
+            if (changed != block || addedEntries != 0) {
+                chunk.replace(chunk.number(), changed, count);
+            }
+            splitIfOverfull(chunk);
         }
-        int changed = Block.splice(memory, block, from, to, added, gained.footprint() > added.length());
-        if (changed != block || addedEntries != 0) {
-            chunk.replace(chunk.number(), changed, count);
-        }
-        splitIfOverfull(chunk);
+        grow(
+                memory.usedBytes() - usedBefore + gained.treeBytes() - lost.treeBytes(),
+                gained.textBytes() - lost.textBytes());
     }
 
     private void splitIfOverfull(TreeCursor chunk) {
@@ -278,18 +282,15 @@ final class ChunkTree {
         int moved = Block.create(memory, tail, 0, tail.length, Block.hasTrees(memory, block));
         chunk.replace(id, Block.splice(memory, block, cut, end, new PackedBuffer(0), false), kept);
         chunk.insertAfter(movedId, moved, count - kept);
-        grow(CHUNK_OVERHEAD_BYTES, 0);
         splitIfOverfull(chunks.at(position + kept));
         splitIfOverfull(chunks.at(position));
     }
 
-    /// Adds to the [Extent] of this tree and of those around it.
+    /// Adds to the [Extent] of this tree and of those around it. Callers take the change in memory from the allocator,
+    /// because a [CountedBTree] does not report its own.
     private void grow(long footprint, long textBytes) {
         for (ChunkTree tree = this; tree != null && (footprint | textBytes) != 0; tree = tree.parent) {
-            long header = memory.at(tree.reference);
-            memory.willWrite(header, TreeHeader.BYTES);
-            memory.putLong(header + TreeHeader.FOOTPRINT, TreeHeader.footprint(memory, tree.reference) + footprint);
-            memory.putLong(header + TreeHeader.TEXT_BYTES, TreeHeader.textBytes(memory, tree.reference) + textBytes);
+            TreeHeader.grow(memory, tree.reference, footprint, textBytes);
         }
     }
 }

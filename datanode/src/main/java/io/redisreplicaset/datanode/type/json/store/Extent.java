@@ -7,9 +7,9 @@ import io.redisreplicaset.datanode.value.extended.FieldSink;
 
 /// Two measures of a run of values, including the trees among them.
 ///
-/// @param footprint an estimate of their memory
+/// @param treeBytes the memory of those trees
 /// @param textBytes an upper bound for the length of their compact text, which does not depend on the layout
-record Extent(long footprint, long textBytes) {
+record Extent(long treeBytes, long textBytes) {
     /// The quotes or brackets of a value, and the comma or colon after it.
     static final int PUNCTUATION_BYTES = 3;
 
@@ -34,13 +34,13 @@ record Extent(long footprint, long textBytes) {
     ///
     /// @param trees holds the trees; `values` may be on the heap
     static Extent of(DataReader trees, DataReader values, long from, long to) {
-        long footprint = to - from;
+        long treeBytes = 0;
         long textBytes = 0;
         for (long at = from; at < to; ) {
             int tag = Packed.tag(values, at);
             int length = Packed.isInlineContainer(tag) ? Packed.CONTAINER_HEADER_BYTES : Packed.length(values, at);
             if (Packed.isTree(tag)) {
-                footprint += TreeHeader.footprint(trees, Packed.tree(values, at));
+                treeBytes += TreeHeader.footprint(trees, Packed.tree(values, at));
                 textBytes += TreeHeader.textBytes(trees, Packed.tree(values, at));
             } else {
                 textBytes += switch (Packed.kind(tag)) {
@@ -52,7 +52,11 @@ record Extent(long footprint, long textBytes) {
             }
             at += length;
         }
-        return new Extent(footprint, textBytes);
+        return new Extent(treeBytes, textBytes);
+    }
+
+    boolean hasTrees() {
+        return treeBytes > 0;
     }
 
     static long escapedLength(DataReader text, long from, long to) {

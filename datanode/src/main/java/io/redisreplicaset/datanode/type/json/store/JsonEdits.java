@@ -53,7 +53,8 @@ public final class JsonEdits {
     private @Nullable JsonNode measured;
 
     private int measuredDepth;
-    private Extent measuredExtent = new Extent(0, 0);
+    private long measuredBytes;
+    private long measuredTextBytes;
 
     /// @param lazyFree takes over the large values that edits remove, and frees them in steps
     public JsonEdits(ValueParts parts, Consumer<CollectionValue> lazyFree) {
@@ -125,13 +126,14 @@ public final class JsonEdits {
         if (value != measured) {
             measured = value;
             measuredDepth = value.depth();
-            measuredExtent = value.extent();
+            measuredBytes = value.memoryBytes();
+            measuredTextBytes = value.extent().textBytes();
         }
         if (levelsAbove + measuredDepth > JsonDocument.MAX_DEPTH) {
             throw InvalidJsonException.tooDeep();
         }
-        addedBytes += measuredExtent.footprint();
-        addedTextBytes += measuredExtent.textBytes();
+        addedBytes += measuredBytes;
+        addedTextBytes += measuredTextBytes;
     }
 
     private void requireSavable(JsonDocument document) {

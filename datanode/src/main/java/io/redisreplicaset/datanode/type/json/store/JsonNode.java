@@ -212,7 +212,7 @@ public final class JsonNode {
         return 1 + deepest;
     }
 
-    /// Estimates the memory of this value. This scans at most one block.
+    /// The memory of this value. This scans at most one block.
     public long memoryBytes() {
         if (tag() == Packed.CONSTANT_STRING) {
             return size();
@@ -224,7 +224,7 @@ public final class JsonNode {
     Extent extent() {
         if (tag() == Packed.CONSTANT_STRING) {
             long text = at + Packed.textOffset(Packed.CONSTANT_STRING);
-            return new Extent(size(), Extent.PUNCTUATION_BYTES + Extent.escapedLength(data, text, text + size()));
+            return new Extent(0, Extent.PUNCTUATION_BYTES + Extent.escapedLength(data, text, text + size()));
         }
         return Extent.of(data, data, at, at + Packed.length(data, at));
     }

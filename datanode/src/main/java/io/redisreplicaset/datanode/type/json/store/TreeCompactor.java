@@ -44,18 +44,27 @@ final class TreeCompactor {
         long end = Block.end(memory, block);
         long at = Packed.nextTree(memory, Block.start(memory, block), end);
         for (int number = 1; at < end; number++, at = Packed.nextTree(memory, at + Packed.TREE_BYTES, end)) {
-            if (number > resume) {
-                putInt(at + 1, moveIfSparse(Packed.tree(memory, at)));
-                record(Packed.tree(memory, at), CHUNKS_PHASE, 0, 0);
-            }
-            if (number >= resume && !compactTree(Packed.tree(memory, at))) {
+            if (number >= resume && !compactTreeAt(at, number > resume)) {
                 return number;
             }
         }
         return 0;
     }
 
-    /// Returns whether the tree is finished.
+    /// Goes on with the tree value at a position, and returns whether it is finished.
+    private boolean compactTreeAt(long at, boolean isNew) {
+        long usedBefore = memory.usedBytes();
+        if (isNew) {
+            putInt(at + 1, moveIfSparse(Packed.tree(memory, at)));
+            record(Packed.tree(memory, at), CHUNKS_PHASE, 0, 0);
+        }
+        int tree = Packed.tree(memory, at);
+        boolean isFinished = compactTree(tree);
+        // An allocation may move to a larger size class.
+        TreeHeader.grow(memory, tree, memory.usedBytes() - usedBefore, 0);
+        return isFinished;
+    }
+
     private boolean compactTree(int tree) {
         long header = memory.at(tree);
         while (budget > 0) {

@@ -48,13 +48,14 @@ final class TreeCopier {
     }
 
     private int copyTree(int source) {
+        long usedBefore = memory.usedBytes();
         int target = ChunkTree.create(parts, TreeHeader.tag(memory, source)).reference();
-        memory.putLong(memory.at(target) + TreeHeader.FOOTPRINT, TreeHeader.footprint(memory, source));
         memory.putLong(memory.at(target) + TreeHeader.TEXT_BYTES, TreeHeader.textBytes(memory, source));
         copyEntries(TreeHeader.chunks(memory, source), TreeHeader.chunks(memory, target), this::copyBlock);
         if (TreeHeader.index(memory, source) != 0) {
             copyEntries(TreeHeader.index(memory, source), TreeHeader.index(memory, target), hash -> hash);
         }
+        memory.putLong(memory.at(target) + TreeHeader.FOOTPRINT, memory.usedBytes() - usedBefore);
         return target;
     }
 

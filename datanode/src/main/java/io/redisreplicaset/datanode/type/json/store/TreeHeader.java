@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.type.json.store;
 
 import io.redisreplicaset.datanode.memory.DataReader;
+import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.structure.CountedBTree;
 import io.redisreplicaset.datanode.structure.TreeIterator;
 
@@ -36,8 +37,16 @@ final class TreeHeader {
         return data.getLong(data.at(tree) + TEXT_BYTES);
     }
 
+    /// The memory of a tree, including the trees within it.
     static long footprint(DataReader data, int tree) {
         return data.getLong(data.at(tree) + FOOTPRINT);
+    }
+
+    static void grow(Memory memory, int tree, long footprint, long textBytes) {
+        long header = memory.at(tree);
+        memory.willWrite(header, BYTES);
+        memory.putLong(header + FOOTPRINT, footprint(memory, tree) + footprint);
+        memory.putLong(header + TEXT_BYTES, textBytes(memory, tree) + textBytes);
     }
 
     /// The number of elements, members or bytes.

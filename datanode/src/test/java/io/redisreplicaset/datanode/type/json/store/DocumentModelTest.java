@@ -74,7 +74,7 @@ final class DocumentModelTest {
         String text = print(model);
         assertThat(document.node().toString()).isEqualTo(text);
         checkLookups(document.node(), model);
-        assertThat(document.bytes(0)).isBetween(memory.usedBytes() / 2, memory.usedBytes() * 2);
+        assertThat(document.bytes(0)).isEqualTo(memory.usedBytes());
         try (JsonInput parsed = store.input(text)) {
             assertThat(parsed.node().deepEquals(document.node())).isTrue();
             assertThat(document.node().extent().textBytes())
