@@ -43,7 +43,7 @@ final class ClusterCheckIT {
         replica.awaitInfo("master_link_status", "up");
         call(second, "VADD {foo}v VALUES 2 1 2 element");
         List<String> lines = List.of(
-                "command: " + address(second) + ": 'vadd' is not supported (calls: 1)",
+                "command: " + address(second) + ": 'vadd' is not supported (calls: 1): vector sets are not supported",
                 "refused: " + address(second)
                         + ": key '{foo}v' of database 0, a module value of 'vectorset', but vector sets are not supported (type 7)",
                 "Checked masters: 2.",

@@ -209,7 +209,7 @@ final class MigrationMatrixIT {
 
             assertThat(CheckRun.withPassword("secret", url).lines())
                     .containsExactly(
-                            "command: 'vadd' is not supported (calls: 1)",
+                            "command: 'vadd' is not supported (calls: 1): vector sets are not supported",
                             "refused: key 'vectors' of database 0, a module value of 'vectorset', but vector sets are not supported (type 7)",
                             "Supported keys: 0. Findings: 2.");
             assertThat(CheckRun.withPassword("wrong", url).error()).contains("refused AUTH", "WRONGPASS");

@@ -19,6 +19,8 @@ import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.Observation;
 import io.redisreplicaset.operator.topology.model.RestoredKeys;
+import io.redisreplicaset.operator.topology.model.SourceRecord;
+import io.redisreplicaset.operator.topology.model.SourceReport;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -162,6 +164,19 @@ final class SetRestoreTest {
 
         assertThat(reconcile()).containsExactly(Reason.RESTORE_COMPLETED, Reason.RESTORE_INCOMPLETE);
         assertThat(message()).contains("with 930 keys. 70 of 1000 keys were evicted", "120 MiB", "112 MiB");
+    }
+
+    @Test
+    void the_search_indexes_of_a_foreign_rdb_are_named_in_the_status_and_an_event() {
+        pod = Optional.of(finished(FRIDAY));
+        start(OptionalLong.of(0));
+        SetFixture running = SetFixture.running(1);
+        running.node(0).source =
+                SourceReport.withoutStage(new SourceRecord(true, "", "", "", "", "", List.of("search index 'items'")));
+        master = running.view().servingMaster();
+
+        assertThat(reconcile()).containsExactly(Reason.RESTORE_COMPLETED, Reason.MODULE_STATE_DROPPED);
+        assertThat(message()).endsWith("lack the module: search index 'items'.");
     }
 
     @Test

@@ -52,7 +52,7 @@ public record SourceReport(
     /// @param closed `own` if this import has closed it for writes, `other` if another may have; otherwise empty
     /// @param closedBy the name of its successor; empty if unknown
     /// @param ownFence the `min-replicas-to-write` that would mark it as closed by this import
-    /// @param warning its module settings that make full syncs necessary; empty if there are none
+    /// @param warning why its commands have needed a full sync, or will; empty if they have not
     public record Seen(
             String closed,
             String closedBy,

@@ -27,6 +27,8 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Manages the connections to the external Redis server being imported, and the final switch of writes from that server
 /// to this replica set. A session ends when the master's epoch or the credentials change.
@@ -311,7 +313,20 @@ final class SourceSession implements SourceControlConnection.Listener {
                 watch.keys(),
                 Optional.of(identity.fenceValue()),
                 chain(),
-                String.join(". ", dialect.settingMismatches()));
+                warning());
+    }
+
+    /// A quick full sync may end between two polls of the operator, so its reason is shown for as long as the link
+    /// remembers the failure.
+    private String warning() {
+        Stream<String> failure = Stream.of(follower.link().failure())
+                .filter(what -> !what.isEmpty() && isStreaming())
+                .map(what -> "the last full sync was needed because " + ofMaster(what));
+        return Stream.concat(failure, dialect.settingMismatches().stream()).collect(Collectors.joining("; "));
+    }
+
+    private static String ofMaster(String failure) {
+        return "the master " + failure.replace("its master", "the source");
     }
 
     private String whoseClosure(Closure closure, ImportIdentity identity) {
@@ -358,7 +373,7 @@ final class SourceSession implements SourceControlConnection.Listener {
             return sink.refusal().get().why();
         }
         if (!link.failure().isEmpty()) {
-            return "the master " + link.failure().replace("its master", "the source");
+            return ofMaster(link.failure());
         }
         return link.status().equals("sync") ? "" : sink.warning();
     }

@@ -49,7 +49,7 @@ public final class LeftBehindRecord {
     }
 
     void write(RdbWriter writer) {
-        if (!state.isEmpty() && !settings.get(Directives.REPLICASET_ID).isEmpty()) {
+        if (!state.isEmpty()) {
             writer.aux(NAME, owner() + state.text());
         }
     }

@@ -348,7 +348,9 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
         if (isMember) {
             typesRecord.write(writer);
         }
-        leftBehind.write(writer);
+        if (isMember) {
+            leftBehind.write(writer);
+        }
         state.forEachRecord(writer::aux);
     }
 

@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.engine.aof;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.engine.RequestText;
 import io.redisreplicaset.datanode.engine.limits.MemoryBudget;
 import io.redisreplicaset.datanode.engine.limits.MemoryUse;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotFailure;
@@ -16,6 +17,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +30,22 @@ final class AofStartupLoaderTest {
 
     @TempDir
     Path directory = Path.of("");
+
+    @Test
+    void search_commands_are_skipped_and_logged_also_inside_a_transaction() throws IOException {
+        AofNode first = AofNode.standalone(directory);
+        first.end();
+        String commands = Stream.of("MULTI", "FT._CREATEIFNX items SCHEMA t TEXT", "SET a 1", "EXEC")
+                .map(RequestText::wire)
+                .collect(Collectors.joining());
+        Files.writeString(first.part("1.incr.aof"), commands);
+
+        AofNode again = AofNode.standalone(directory);
+
+        assertThat(again.ask("GET a")).isEqualTo("\"1\"");
+        assertThat(again.log()).contains("Skipped in replicated commands: search index 'items'");
+        again.end();
+    }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.engine.replication.FakeReplica;
+import io.redisreplicaset.datanode.engine.replication.WiredLinks;
 import io.redisreplicaset.datanode.server.WiredNode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,17 +16,23 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests an import from a source with search indexes. The commands are those that RediSearch 2.10 replicates.
 final class LeftBehindImportTest {
+    private final Path directory;
     private final ImportUnderTest source;
     private final WiredNode node;
 
     LeftBehindImportTest(@TempDir Path directory) throws IOException {
+        this.directory = directory;
         source = new ImportUnderTest(directory);
         node = source.node;
         source.follow(Files.readString(Path.of("src/test/resources/rdb/search-2.10-index.rdb"), ISO_8859_1));
     }
 
     private void assertLeftBehind(String... entries) {
-        assertThat(node.coordinatorCommand("STATUS"))
+        assertLeftBehind(node, entries);
+    }
+
+    private static void assertLeftBehind(WiredNode master, String... entries) {
+        assertThat(master.coordinatorCommand("STATUS"))
                 .contains("\"leftBehind\", [\"" + String.join("\", \"", entries) + "\"]");
     }
 
@@ -62,6 +69,35 @@ final class LeftBehindImportTest {
         assertThat(node.ask("GET partial")).isEqualTo("nil");
         assertThat(node.status("sourceError")).containsIgnoringCase(command.split(" ", 2)[0]);
         assertThat(source.acceptStream()).isEqualTo("PSYNC ? -1");
+    }
+
+    @Test
+    void a_promoted_replica_has_the_list_from_its_full_sync_and_from_the_stream() {
+        WiredNode replica = WiredNode.member(directory, "cache-1", "save \"\"");
+        WiredLinks links = new WiredLinks();
+        links.follow(replica, node, 1);
+        source.write("MULTI", "FT.CREATE new SCHEMA t TEXT", "FT._ALIASADDIFNX current new", "EXEC");
+        links.carryAll();
+
+        replica.promote(2);
+
+        assertLeftBehind(
+                replica, "search index 'items'", "search index 'new'", "alias 'current' of search index 'new'");
+    }
+
+    @Test
+    void the_list_of_another_set_is_not_inherited() {
+        String field = "replicaset-left-behind";
+        String list = "set-2,INDEX,YQ==,,0";
+        source.stream().closes();
+        source.acceptStream();
+        String snapshot =
+                "REDIS0011\372" + (char) field.length() + field + (char) list.length() + list + "\377" + "\0".repeat(8);
+
+        source.stream().sends("+FULLRESYNC " + source.id + " 200\r\n$" + snapshot.length() + "\r\n" + snapshot);
+
+        assertThat(node.status("sourceLink")).isEqualTo("up");
+        assertThat(node.coordinatorCommand("STATUS")).doesNotContain("leftBehind");
     }
 
     @Test

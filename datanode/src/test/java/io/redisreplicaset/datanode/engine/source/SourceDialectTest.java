@@ -64,6 +64,10 @@ final class SourceDialectTest {
         assertThat(replica.stream()).singleElement().asString().contains(" torn ");
         assertThat(node.status("sourceError")).contains("'bf.add'", "another hash function");
         assertNeedsFullSync();
+
+        source.stream().sendsFullSync(source.id, source.offset, "k");
+        assertThat(node.status("sourceError")).isEmpty();
+        assertThat(node.status("sourceWarning")).contains("the last full sync was needed", "'bf.add'");
     }
 
     @Test

@@ -8,7 +8,7 @@ import java.util.OptionalLong;
 /// @param heldKeys the master's keys; known only while a user must choose between the two copies of the data
 /// @param sourceKeys the same for the source, rounded, because each change causes a status write
 /// @param commitObstacle why the set could not commit a cut-over now; empty if it could
-/// @param warning the source's module settings that make full syncs necessary; empty if there are none
+/// @param warning why the source's commands have needed a full sync, or will; empty if they have not
 public record SourceOutlook(
         Closure closure,
         String closedBy,
