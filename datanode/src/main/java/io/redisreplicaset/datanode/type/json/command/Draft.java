@@ -35,6 +35,12 @@ final class Draft {
         return parent == null ? null : parent.child(location);
     }
 
+    /// Whether this draft of a whole document has an object that lacks the member.
+    boolean canAdd(JsonLocation member) {
+        Draft parent = find(member.parent());
+        return parent != null && parent.isObject() && parent.child(member) == null;
+    }
+
     /// Finds a member or element by its location in the document; null if it is missing.
     @Nullable
     Draft child(JsonLocation location) {

@@ -69,15 +69,16 @@ final class MergeCommand {
     /// Returns whether the path leads anywhere.
     private boolean plan(PathArgument path, JsonNode patch) {
         List<Match> matches = write.locate(path, document);
+        Draft root = new Draft(document.node());
         if (matches.isEmpty()) {
             JsonLocation member = path.newMember(document.node());
-            if (member != null) {
-                write.edits().set(document, member, patch);
-                write.add(SetCommands.effect(1, member));
+            if (member == null || !root.canAdd(member)) {
+                return false;
             }
-            return member != null;
+            write.edits().set(document, member, patch);
+            write.add(SetCommands.effect(1, member));
+            return true;
         }
-        Draft root = new Draft(document.node());
         for (Match match : matches) {
             Draft value = root.find(match.location());
             if (value != null) {

@@ -5,7 +5,6 @@ import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.type.json.path.JsonPath;
 import io.redisreplicaset.datanode.type.json.path.Match;
 import io.redisreplicaset.datanode.type.json.path.PathBudget;
-import io.redisreplicaset.datanode.type.json.store.JsonKind;
 import io.redisreplicaset.datanode.type.json.store.JsonLocation;
 import io.redisreplicaset.datanode.type.json.store.JsonNode;
 import java.util.List;
@@ -97,8 +96,8 @@ final class PathArgument {
         return path().locate(root, budget);
     }
 
-    /// The location of the member that JSON.SET or JSON.MERGE would add; null if that member exists, or its parent is
-    /// not an object.
+    /// The location of the member that a write would add, subject to [Draft#canAdd]; null if that member exists or its
+    /// parent is missing.
     ///
     /// @throws ErrorReply the path could match several values, or ends with an index that does not exist
     @Nullable
@@ -114,9 +113,7 @@ final class PathArgument {
             throw new ErrorReply("ERR array index out of range");
         }
         Match parent = path().locateParent(root);
-        return parent != null && parent.node().kind() == JsonKind.OBJECT
-                ? parent.location().member(name)
-                : null;
+        return parent == null ? null : parent.location().member(name);
     }
 
     private JsonPath path() {

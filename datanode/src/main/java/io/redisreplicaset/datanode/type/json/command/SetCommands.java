@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// JSON.SET and JSON.MSET.
@@ -76,7 +77,12 @@ final class SetCommands {
         } else if (document == null) {
             throw JsonErrors.notAtRoot();
         } else {
-            locations = places(write, path, document, condition).locations();
+            Places places = places(write, path, document, condition);
+            locations = places.isNewMember()
+                    ? places.locations().stream()
+                            .filter(new Draft(document.node())::canAdd)
+                            .toList()
+                    : places.locations();
             locations.forEach(location -> write.edits().set(document, location, value.node()));
         }
         List<byte[]> precision = options.precision() == null
@@ -196,18 +202,17 @@ final class SetCommands {
     /// Records the value in the draft. As in RedisJSON, it is skipped if an earlier triplet has removed its place, or
     /// has already added the new member.
     private static boolean store(Draft root, JsonLocation location, boolean isNewMember, JsonNode value) {
-        Draft existing = root.find(location);
         if (!isNewMember) {
+            Draft existing = root.find(location);
             if (existing != null) {
                 existing.replace(value);
             }
             return existing != null;
         }
-        Draft parent = root.find(location.parent());
-        if (existing != null || parent == null || !parent.isObject()) {
+        if (!root.canAdd(location)) {
             return false;
         }
-        parent.put(location, value);
+        Objects.requireNonNull(root.find(location.parent())).put(location, value);
         return true;
     }
 }
