@@ -36,7 +36,6 @@ final class MemberStatusTest {
         EngineCore core = new EngineUnderTest("maxmemory 10mb").core;
         String actual = status(core)
                 .replace(bulk(ServerVersion.ours()), bulk(RELEASE))
-                .replaceFirst("(?s)\ntypes\n.*?\n\\$4\nrole\n", "\ntypes\n*2\n\\$5\nbloom\n\\$4\njson\n\\$4\nrole\n")
                 .replace("usedMemory\n:" + core.memoryLimits().use().usedBytes() + "\n", "usedMemory\n:1000\n")
                 .replace(
                         "memoryLimit\n:" + core.memoryLimits().use().containerLimitBytes() + "\n",

@@ -53,6 +53,7 @@ final class TypeGateTest {
     void the_first_write_is_refused_until_the_older_member_is_upgraded() {
         peerIsOlder();
         assertThat(ask("BF.ADD f a")).startsWith("-ERR ").endsWith(REFUSAL);
+        assertThat(ask("JSON.SET doc $ 1")).isEqualTo("-ERR JSON keys " + REFUSAL);
         assertThat(ask("BF.EXISTS f a")).isEqualTo(":0");
         assertThat(ask("SET plain 1")).isEqualTo("+OK");
         assertThat(node.commonTypes()).isEmpty();

@@ -22,6 +22,7 @@ final class ImportTypeGateTest {
     ImportTypeGateTest(@TempDir Path directory) {
         source = new ImportUnderTest(directory, VOTER);
         node = source.node;
+        source.runs("redis_version:8.8.0", "bf", 80800);
         source.follow();
         node.coordinatorCommand("PEERS set-1 cache-1 10.0.0.1 6379");
         node.heartbeatFromOlder("cache-1", VOTER, 1);
