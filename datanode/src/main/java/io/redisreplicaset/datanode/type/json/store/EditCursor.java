@@ -168,11 +168,13 @@ final class EditCursor {
     /// @param addedEntries the change in the number of entries of the innermost inline container
     private void splice(long from, long to, PackedBuffer added, int addedEntries, IntConsumer removed) {
         int growth = added.length() - (int) (to - from);
-        for (int i = 0; i < containerCount && growth != 0; i++) {
+        boolean addsTrees = Packed.hasTrees(added, 0, added.length());
+        for (int i = 0; i < containerCount && (growth != 0 || addsTrees); i++) {
             long container = containers[i];
             int count = Packed.count(memory, container) + (i == containerCount - 1 ? addedEntries : 0);
             memory.willWrite(container, Packed.CONTAINER_HEADER_BYTES);
-            memory.putShort(container + 1, (short) (Packed.length(memory, container) + growth));
+            int lengthField = (memory.getShort(container + 1) + growth) | (addsTrees ? Packed.HAS_TREES : 0);
+            memory.putShort(container + 1, (short) lengthField);
             memory.putByte(container + Packed.COUNT, (byte) count);
         }
         if (owner != null && ownerEntry != null) {
@@ -183,7 +185,6 @@ final class EditCursor {
         if (Block.hasTrees(memory, root)) {
             Packed.forEachTree(memory, from, to, removed);
         }
-        boolean addsTrees = Packed.hasTrees(added, 0, added.length());
         document.rootMoved(Block.splice(memory, root, from, to, added, addsTrees));
     }
 }

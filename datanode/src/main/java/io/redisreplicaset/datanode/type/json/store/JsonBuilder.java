@@ -25,7 +25,7 @@ public final class JsonBuilder implements JsonSink {
     private final List<Container> containers = new ArrayList<>();
     private int depth;
     private int maxDepth;
-    private boolean hasTrees;
+    private long treeCount;
 
     /// The leading parts of the current string are in one of these.
     private final PackedBuffer shortText = new PackedBuffer(0);
@@ -38,6 +38,7 @@ public final class JsonBuilder implements JsonSink {
         int entryStart;
         int count;
         boolean hasName;
+        long earlierTreeCount;
 
         /// A Bloom filter of the names in the buffer, which spares most members the search for a duplicate.
         long nameBits;
@@ -58,7 +59,7 @@ public final class JsonBuilder implements JsonSink {
     /// Hands over the complete value. The builder can then take another one.
     public JsonInput build() {
         JsonInput input;
-        if (hasTrees) {
+        if (treeCount > 0) {
             Extent.requireSavable(Extent.of(memory, values, 0, values.length()).textBytes());
             reserve(values.length());
             input = JsonInput.offHeap(parts, Block.create(memory, values.bytes(), 0, values.length(), true), maxDepth);
@@ -91,7 +92,7 @@ public final class JsonBuilder implements JsonSink {
         longText = null;
         depth = 0;
         maxDepth = 0;
-        hasTrees = false;
+        treeCount = 0;
     }
 
     private void free(int tree) {
@@ -187,6 +188,7 @@ public final class JsonBuilder implements JsonSink {
         container.tag = tag;
         container.start = values.length();
         container.entryStart = values.addEmpty(tag).length();
+        container.earlierTreeCount = treeCount;
         container.count = 0;
         container.hasName = false;
         container.nameBits = 0;
@@ -196,7 +198,7 @@ public final class JsonBuilder implements JsonSink {
     public void end() {
         Container container = containers.get(depth - 1);
         if (container.tree == null) {
-            values.endContainer(container.start, container.count);
+            values.endContainer(container.start, container.count, treeCount > container.earlierTreeCount);
         } else {
             ChunkTree tree = moveToTree(container);
             container.tree = null;
@@ -271,7 +273,7 @@ public final class JsonBuilder implements JsonSink {
     }
 
     private ChunkTree newTree(int tag) {
-        hasTrees = true;
+        treeCount++;
         return ChunkTree.create(parts, tag);
     }
 }

@@ -18,7 +18,8 @@ import java.util.function.IntConsumer;
 /// | `F3` | string constant, only on the heap | length (4), UTF-8 |
 /// | `F8`-`FA` | string, array, object | reference to a [ChunkTree] (4) |
 ///
-/// An array's entry is a value. An object's entry is a string and a value.
+/// An array's entry is a value. An object's entry is a string and a value. The highest bit of a container's length is
+/// set if there may be trees within it.
 final class Packed {
     static final int SMALL_INTEGER = 0x80;
     static final int DECIMAL16 = 0xC0;
@@ -47,6 +48,7 @@ final class Packed {
     /// The offset of a container's entry count.
     static final int COUNT = 3;
 
+    static final int HAS_TREES = 0x8000;
     static final int CONTAINER_HEADER_BYTES = 4;
     static final int TREE_BYTES = 5;
 
@@ -125,12 +127,12 @@ final class Packed {
 
     static int length(DataReader data, long at) {
         int length = LENGTHS[tag(data, at)];
-        return length != 0 ? length : data.getShort(at + 1) & 0xFFFF;
+        return length != 0 ? length : data.getShort(at + 1) & (HAS_TREES - 1);
     }
 
     static int length(byte[] bytes, int at) {
         int length = LENGTHS[bytes[at] & 0xFF];
-        return length != 0 ? length : (bytes[at + 1] & 0xFF) | ((bytes[at + 2] & 0xFF) << 8);
+        return length != 0 ? length : ((bytes[at + 1] & 0xFF) | (bytes[at + 2] << Byte.SIZE)) & (HAS_TREES - 1);
     }
 
     /// Returns the position after `count` values.
@@ -160,7 +162,9 @@ final class Packed {
             if (isTree(tag)) {
                 break;
             }
-            at += isInlineContainer(tag) ? CONTAINER_HEADER_BYTES : length(data, at);
+            at += isInlineContainer(tag) && (data.getShort(at + 1) & HAS_TREES) != 0
+                    ? CONTAINER_HEADER_BYTES
+                    : length(data, at);
         }
         return at;
     }

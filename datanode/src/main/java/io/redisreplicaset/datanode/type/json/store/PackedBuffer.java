@@ -108,9 +108,10 @@ final class PackedBuffer implements DataReader {
     }
 
     /// Completes the container at `start`, whose entries are the rest of the buffer.
-    void endContainer(int start, int count) {
-        bytes[start + 1] = (byte) (length - start);
-        bytes[start + 2] = (byte) ((length - start) >> Byte.SIZE);
+    void endContainer(int start, int count, boolean hasTrees) {
+        int field = (length - start) | (hasTrees ? Packed.HAS_TREES : 0);
+        bytes[start + 1] = (byte) field;
+        bytes[start + 2] = (byte) (field >> Byte.SIZE);
         bytes[start + Packed.COUNT] = (byte) count;
     }
 

@@ -128,7 +128,11 @@ public final class TextDecoder implements JsonDecoder {
             if (isComplete) {
                 throw invalid("trailing characters");
             }
-            report(token);
+            try {
+                report(token);
+            } catch (FloatPrecision.OutOfRangeException tooLarge) {
+                throw invalid(tooLarge.getMessage(), 1); // RedisJSON counts the byte that ends the number
+            }
             isComplete = depth == 0;
         }
         return token;
@@ -253,9 +257,13 @@ public final class TextDecoder implements JsonDecoder {
     }
 
     private InvalidJsonException invalid(String reason) {
-        JsonLocation location = parser.currentLocation();
+        return invalid(reason, 0);
+    }
+
+    private InvalidJsonException invalid(@Nullable String reason, int bytesAhead) {
+        JsonLocation next = parser.currentLocation();
         return new InvalidJsonException(
-                reason + " at line " + location.getLineNr() + " column " + (location.getColumnNr() - 1));
+                reason + " at line " + next.getLineNr() + " column " + (next.getColumnNr() - 1 + bytesAhead));
     }
 
     private final class Parts implements LongStringSplitter.Target {

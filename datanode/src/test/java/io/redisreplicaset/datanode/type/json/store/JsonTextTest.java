@@ -191,10 +191,12 @@ final class JsonTextTest {
 
     @Test
     void fpha_rounds_the_numbers_with_which_an_array_starts() {
-        assertThat(round("{\"a\":[0.1,2,\"x\",0.1],\"b\":0.1}", FloatPrecision.FP16))
-                .isEqualTo("{\"a\":[0.0999755859375,2.0,\"x\",0.1],\"b\":0.1}");
-        assertThat(round("[[3.14159],0.1]", FloatPrecision.BF16)).isEqualTo("[[3.140625],0.1]");
-        assertThatThrownBy(() -> round("[70000]", FloatPrecision.FP16)).hasMessageContaining("out of range for F16");
+        assertThat(round("{\"a\":[0.123456789,2,\"x\",0.1],\"b\":0.1}", FloatPrecision.FP16))
+                .isEqualTo("{\"a\":[0.1235,2.0,\"x\",0.1],\"b\":0.1}");
+        assertThat(round("[[3.14159],0.1]", FloatPrecision.BF16)).isEqualTo("[[3.14],0.1]");
+        assertThat(round("[0.123456789]", FloatPrecision.FP32)).isEqualTo("[0.12345679]");
+        assertThatThrownBy(() -> round("[70000]", FloatPrecision.FP16))
+                .hasMessage("value out of range for F16 at line 1 column 7");
     }
 
     private String round(String text, FloatPrecision precision) {
