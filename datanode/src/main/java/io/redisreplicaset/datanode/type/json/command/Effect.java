@@ -54,6 +54,16 @@ record Effect(
         return new Effect(name, keyIndex, location, words, from, to, all);
     }
 
+    /// The total length of the member names in its path.
+    long nameBytes() {
+        long bytes = 0;
+        for (JsonLocation step = location; !step.isRoot(); step = step.parent()) {
+            byte[] member = step.name();
+            bytes += member == null ? 0 : member.length;
+        }
+        return bytes;
+    }
+
     /// An upper bound for the buffer space that it takes. Off-heap arguments are shared, and take none.
     long bufferBytes(Request request) {
         long bytes = name.command.length + request.length(keyIndex) + (long) ConcretePath.of(location).length;

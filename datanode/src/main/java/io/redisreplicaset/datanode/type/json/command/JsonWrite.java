@@ -35,6 +35,9 @@ final class JsonWrite implements AutoCloseable {
     /// A larger parsed argument is off the heap.
     private static final int MAX_HEAP_INPUT_BYTES = 8 * 1024;
 
+    /// Printing a path takes up to this many times the bytes of its names, with escapes and a growing buffer.
+    private static final int PATH_COPIES = 5;
+
     /// The record of a key and its share of the hash table, besides its name.
     private static final int KEY_BYTES = 128;
 
@@ -67,6 +70,13 @@ final class JsonWrite implements AutoCloseable {
     private final List<Creation> creations = new ArrayList<>();
 
     private long inputBytes;
+
+    /// The bytes of the member names in the longest path of an effect.
+    private long longestPathBytes;
+
+    /// Whether a replayed write has found no heap to reserve.
+    private boolean isOverBudget;
+
     private @Nullable StoredKey deleted;
     private @Nullable JsonNode operand;
 
@@ -94,14 +104,14 @@ final class JsonWrite implements AutoCloseable {
         inputs.add(input);
         long bytes = input.node().memoryBytes();
         inputBytes += bytes;
-        budget.take(INPUT_HEAP_BYTES + Math.min(bytes, MAX_HEAP_INPUT_BYTES));
+        takeHeap(INPUT_HEAP_BYTES + Math.min(bytes, MAX_HEAP_INPUT_BYTES));
         return input;
     }
 
     /// Finds the matches of a path, and accounts for an edit of each.
     List<Match> locate(PathArgument path, JsonDocument document) {
         List<Match> matches = path.locate(document.node());
-        budget.take((long) matches.size() * EDIT_HEAP_BYTES);
+        takeHeap((long) matches.size() * EDIT_HEAP_BYTES);
         in.spend(matches.size());
         return matches;
     }
@@ -109,7 +119,7 @@ final class JsonWrite implements AutoCloseable {
     /// Accounts for the heap and the time of an edit at a location that is not a match.
     void consider(JsonLocation location) {
         byte[] name = location.isRoot() ? null : location.name();
-        budget.take(EDIT_HEAP_BYTES + (name == null ? 0L : name.length));
+        takeHeap(EDIT_HEAP_BYTES + (name == null ? 0L : name.length));
         in.spend(1);
     }
 
@@ -134,7 +144,27 @@ final class JsonWrite implements AutoCloseable {
     /// apply it needs a full sync.
     void add(Effect effect) {
         in.spend(1);
+        long pathBytes = effect.nameBytes();
+        if (pathBytes > longestPathBytes) {
+            takeHeap(PATH_COPIES * (pathBytes - longestPathBytes));
+            longestPathBytes = pathBytes;
+        }
         effects.add(effect);
+    }
+
+    /// A replayed write goes on without the reservation. The master had the memory, and refusing would cost a full
+    /// sync.
+    private void takeHeap(long bytes) {
+        try {
+            if (!isOverBudget) {
+                budget.take(bytes);
+            }
+        } catch (ErrorReply refused) {
+            if (!in.client().isUpstream() || in.client().foreignSource().isPresent()) {
+                throw refused;
+            }
+            isOverBudget = true;
+        }
     }
 
     private void commit(String event) {
@@ -143,7 +173,7 @@ final class JsonWrite implements AutoCloseable {
         }
         // A command from an upstream is forwarded as it came.
         boolean propagatesEffects = !in.client().isUpstream();
-        if (propagatesEffects && effects.size() > 1) {
+        if (propagatesEffects && (effects.size() > 1 || longestPathBytes > BufferMemory.CHUNK_BYTES)) {
             requireBufferSpace();
         }
         applyEdits();

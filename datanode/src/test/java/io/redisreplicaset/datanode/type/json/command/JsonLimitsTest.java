@@ -6,6 +6,8 @@ import io.redisreplicaset.datanode.engine.ClientUnderTest;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
 import io.redisreplicaset.datanode.type.json.store.JsonDocument;
 import java.util.Collections;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -103,6 +105,20 @@ final class JsonLimitsTest {
         node.leaveFree(MARGIN_BYTES + 3_000_000);
 
         assertRefused("JSON.NUMINCRBY k $[*] 1", "-OOM");
+    }
+
+    @Test
+    void a_replica_with_little_memory_applies_a_patch_that_its_master_accepted() {
+        given("{}");
+        EngineUnderTest replica = node.replica();
+        replica.leaveFree(MARGIN_BYTES);
+        String patch =
+                IntStream.range(0, 40_000).mapToObj(i -> "\"" + i + "\":1").collect(Collectors.joining(",", "{", "}"));
+
+        assertThat(client.send("JSON.MERGE", "k", "$", patch)).isEqualTo("+OK");
+        node.replicateTo(replica);
+
+        assertThat(replica.digest()).isEqualTo(node.digest());
     }
 
     @Test
