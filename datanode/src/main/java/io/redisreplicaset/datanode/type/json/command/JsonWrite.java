@@ -18,7 +18,9 @@ import io.redisreplicaset.datanode.type.json.text.FloatPrecision;
 import io.redisreplicaset.datanode.type.json.text.InvalidJsonException;
 import io.redisreplicaset.datanode.value.CollectionValue;
 import io.redisreplicaset.datanode.value.ExtendedType;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -50,8 +52,8 @@ final class JsonWrite implements AutoCloseable {
                 try (JsonWrite write = new JsonWrite(this, in)) {
                     plan.accept(in, write);
                     write.commit(event);
-                } catch (InvalidJsonException tooDeep) {
-                    throw new ErrorReply("ERR " + tooDeep.getMessage());
+                } catch (InvalidJsonException beyondLimit) {
+                    throw new ErrorReply("ERR " + beyondLimit.getMessage());
                 }
             };
         }
@@ -67,7 +69,7 @@ final class JsonWrite implements AutoCloseable {
     private final List<Effect> effects = new ArrayList<>();
 
     /// The new documents that no key owns yet.
-    private final List<Creation> creations = new ArrayList<>();
+    private final Deque<Creation> creations = new ArrayDeque<>(1);
 
     private long inputBytes;
 
@@ -212,10 +214,11 @@ final class JsonWrite implements AutoCloseable {
         edits.reserve(keyBytes);
         edits.apply();
         // The edits come first, because they may refer to a document that a later part of JSON.MSET replaces.
-        for (Creation creation : creations) {
+        while (!creations.isEmpty()) {
+            Creation creation = creations.getFirst();
             in.put(creation.keyIndex(), creation.document(), StoredKey.SAME_EXPIRY);
+            creations.removeFirst();
         }
-        creations.clear();
         if (deleted != null) {
             in.database().remove(deleted);
         }
