@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.type.json.dialect;
 import static io.redisreplicaset.datanode.type.json.dialect.Disagreement.refuseIf;
 
 import io.redisreplicaset.datanode.type.json.dialect.Dialect.Paths;
+import io.redisreplicaset.datanode.type.json.dialect.Dialect.Trait;
 import io.redisreplicaset.datanode.type.json.dialect.Write.Verb;
 import io.redisreplicaset.datanode.type.json.path.JsonPath;
 import io.redisreplicaset.datanode.type.json.path.Match;
@@ -31,10 +32,15 @@ final class DocumentRules {
         List<Match> matches = PathRules.checkedMatches(dialect, write.path(), root, budget);
         switch (write.verb()) {
             case SET, MSET, MERGE -> {
-                return checkSet(write, root, matches);
+                List<Match> targets = checkSet(write, root, matches);
+                LocationRules.check(dialect, targets);
+                return targets;
             }
             case DEL, FORGET -> checkDelete(root, matches);
-            case CLEAR -> matches.forEach(match -> checkClear(match.node().kind()));
+            case CLEAR -> {
+                LocationRules.check(dialect, matches);
+                matches.forEach(match -> checkClear(match.node().kind()));
+            }
             case STRAPPEND -> matches.forEach(match -> checkString(match.node()));
             case NUMINCRBY, NUMMULTBY, NUMPOWBY -> checkArithmetic(write, matches);
             case TOGGLE, ARRAPPEND, ARRINSERT, ARRPOP, ARRTRIM -> {}
@@ -60,7 +66,7 @@ final class DocumentRules {
         if (!path.isStatic() && name != null && !(path.segments().get(last - 1) instanceof Segment.Descent)) {
             path.forEachInputOf(last, root, budget, parent -> {
                 refuseIf(
-                        dialect.mayBeValkey() && parent.kind() == JsonKind.OBJECT && parent.member(name) == null,
+                        dialect.has(Trait.VALKEY) && parent.kind() == JsonKind.OBJECT && parent.member(name) == null,
                         "a new member below a wildcard or filter");
                 return true;
             });
@@ -69,22 +75,23 @@ final class DocumentRules {
     }
 
     private void checkDelete(JsonNode root, List<Match> matches) {
+        LocationRules.check(dialect, matches);
         long ofRoot =
                 matches.stream().filter(match -> match.location().depth() == 1).count();
         refuseIf(
-                dialect.mayKeepEmptyRoot() && ofRoot > 0 && ofRoot == root.size(),
+                dialect.has(Trait.KEEPS_EMPTY_ROOT) && ofRoot > 0 && ofRoot == root.size(),
                 "a deletion that empties the document");
     }
 
     private void checkClear(JsonKind kind) {
         refuseIf(
-                dialect.mayBeValkey() && (kind == JsonKind.STRING || kind == JsonKind.BOOLEAN),
+                dialect.has(Trait.VALKEY) && (kind == JsonKind.STRING || kind == JsonKind.BOOLEAN),
                 "clearing a string or a boolean");
     }
 
     private void checkString(JsonNode node) {
         refuseIf(
-                dialect.mayBeValkey()
+                dialect.has(Trait.VALKEY)
                         && node.kind() == JsonKind.STRING
                         && ValueRules.contains(node.stringBytes(), '\0'),
                 "a string with a NUL");
@@ -110,16 +117,36 @@ final class DocumentRules {
         refuseIf(verb == Verb.NUMPOWBY && !isExact, "a power of floating-point numbers");
 
         // valkey-json multiplies integers as doubles, and a whole double of its snapshot is an integer here.
-        double result = verb == Verb.NUMINCRBY ? value + operand : value * operand;
+        double result = verb == Verb.NUMPOWBY
+                ? Math.pow(value, operand)
+                : verb == Verb.NUMMULTBY ? value * operand : value + operand;
         double largest = Math.max(Math.abs(result), Math.max(Math.abs(value), Math.abs(operand)));
-        refuseIf(dialect.mayBeValkey() && largest >= ValueRules.EXACT_DOUBLE_LIMIT, "arithmetic beyond 53 bits");
+        refuseIf(dialect.has(Trait.VALKEY) && largest >= ValueRules.EXACT_DOUBLE_LIMIT, "arithmetic beyond 53 bits");
 
-        if (dialect.mayPackArrays()
-                && !match.location().isRoot()
-                && match.location().name() == null) {
-            refuseIf(
-                    isDouble && (float) value == value, "arithmetic in an array that it may store with less precision");
-            refuseIf(!isDouble && !isExact && largest >= ValueRules.EXACT_DOUBLE_LIMIT, "arithmetic beyond 63 bits");
+        if (match.location().isRoot() || match.location().name() != null) {
+            return;
         }
+        refuseIf(
+                dialect.has(Trait.PACKS_DOUBLES) && isDouble && (float) value == value,
+                "arithmetic in an array that it may store with less precision");
+        refuseIf(
+                dialect.has(Trait.PACKS_DOUBLES) && !isDouble && !isExact && largest >= ValueRules.EXACT_DOUBLE_LIMIT,
+                "arithmetic beyond 53 bits");
+        refuseIf(
+                dialect.has(Trait.WRAPS_PACKED_INTEGERS) && !isDouble && !(isExact && fitsEveryTypeOf(value, result)),
+                "arithmetic in an array that it may store with fewer bits");
+    }
+
+    /// Whether each integer type that can hold `value` can also hold `result`.
+    private static boolean fitsEveryTypeOf(double value, double result) {
+        for (int bits = Byte.SIZE; bits <= Long.SIZE; bits *= 2) {
+            double count = Math.scalb(1.0, bits);
+            for (double min : new double[] {0, -count / 2}) {
+                if (value >= min && value < min + count && (result < min || result >= min + count)) {
+                    return false;
+                }
+            }
+        }
+        return true;
     }
 }

@@ -13,12 +13,10 @@ import io.redisreplicaset.datanode.type.json.path.PathBudget;
 import io.redisreplicaset.datanode.type.json.path.Segment;
 import io.redisreplicaset.datanode.type.json.store.JsonChildren;
 import io.redisreplicaset.datanode.type.json.store.JsonKind;
-import io.redisreplicaset.datanode.type.json.store.JsonLocation;
 import io.redisreplicaset.datanode.type.json.store.JsonNode;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /// The paths that select the same values on the source as here.
 final class PathRules {
@@ -52,7 +50,7 @@ final class PathRules {
         if (path.isRoot()) {
             return;
         }
-        // The legacy syntax of valkey-json has no wildcards over scalars, and stops at the first error.
+        // valkey-json ends a legacy path at the first value that does not fit it.
         boolean isCommon = dialect.paths() == Paths.COMMON && !path.isLegacy();
         Matcher matcher = START.matcher(new String(path.text(), ISO_8859_1)).useTransparentBounds(true);
         boolean fits = matcher.lookingAt();
@@ -113,9 +111,7 @@ final class PathRules {
             }
         }
         List<Match> matches = path.locate(root, budget);
-        if (matches.size() > 1) {
-            checkSeveral(dialect, matches);
-        }
+        refuseIf(dialect.paths() != Paths.ALL && !Match.areDisjoint(matches), "a path with one match within another");
         return matches;
     }
 
@@ -151,20 +147,5 @@ final class PathRules {
         return literal.kind().isNumber()
                 ? value.kind().isNumber() && Math.abs(value.doubleValue()) < ValueRules.EXACT_DOUBLE_LIMIT
                 : value.kind() == literal.kind();
-    }
-
-    /// The servers differ in the order in which they write nested matches. RedisJSON joins the steps of
-    /// a location with commas to find the matches within others, so it confuses names that contain one.
-    private static void checkSeveral(Dialect dialect, List<Match> matches) {
-        refuseIf(dialect.paths() != Paths.ALL && !Match.areDisjoint(matches), "a path with one match within another");
-        for (Match match : matches) {
-            for (JsonLocation step = match.location(); !step.isRoot(); step = step.parent()) {
-                refuseIf(hasComma(step.name()), "several matches whose member names contain commas");
-            }
-        }
-    }
-
-    private static boolean hasComma(byte @Nullable [] name) {
-        return name != null && ValueRules.contains(name, ',');
     }
 }

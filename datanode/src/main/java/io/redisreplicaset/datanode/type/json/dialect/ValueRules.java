@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.type.json.dialect;
 import static io.redisreplicaset.datanode.type.json.dialect.Disagreement.refuseIf;
 
 import io.redisreplicaset.datanode.resp.Request;
+import io.redisreplicaset.datanode.type.json.dialect.Dialect.Trait;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +21,7 @@ final class ValueRules {
     private ValueRules() {}
 
     static void check(Dialect dialect, Write write) {
-        if (!dialect.mayBeValkey()) {
+        if (!dialect.has(Trait.VALKEY)) {
             return;
         }
         Request request = write.request();

@@ -2,8 +2,8 @@
 /// verbatim, and their versions store different values for some. Only forms that are known to agree are allowed. Any
 /// other fails the link before it changes anything, and the next full sync brings the source's value.
 ///
-/// Start with [JsonImportRules]. [Dialect] says how a source may differ, and [PathRules], [ValueRules] and
-/// [DocumentRules] hold the allow-list. The user guide is `docs/import.md`.
+/// Start with [JsonImportRules]. [Dialect] says how a source may differ, and the other `Rules` classes hold the
+/// allow-list. `docs/reference/json.md` describes it for users.
 @NullMarked
 package io.redisreplicaset.datanode.type.json.dialect;
 
