@@ -27,7 +27,7 @@ final class DocumentEditor {
 
     /// Wraps a removed tree in a document, so that it can be freed like a deleted key.
     private JsonDocument toDocument(int tree) {
-        PackedBuffer value = new PackedBuffer(Packed.TREE_BYTES).addTree(new ChunkTree(parts, tree, null));
+        PackedBuffer value = new PackedBuffer(INITIAL_BYTES).addTree(new ChunkTree(parts, tree, null));
         int root = Block.create(parts.memory(), value.bytes(), 0, value.length(), true);
         return new JsonDocument(document.type(), parts, root, CollectionValue.Holder.DETACHED);
     }

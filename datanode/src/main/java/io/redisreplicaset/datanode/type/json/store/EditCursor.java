@@ -162,7 +162,7 @@ final class EditCursor {
         ChunkTree tree = ChunkTree.create(parts, Packed.treeTag(Packed.tag(memory, container)));
         PackedBuffer inline = new PackedBuffer(length).addBytes(memory, container, length);
         tree.appendEntries(inline, Packed.CONTAINER_HEADER_BYTES, ChunkTree.KEEP);
-        splice(container, container + length, new PackedBuffer(Packed.TREE_BYTES).addTree(tree), 0, ChunkTree.KEEP);
+        splice(container, container + length, new PackedBuffer(0).addTree(tree), 0, ChunkTree.KEEP);
     }
 
     /// @param addedEntries the change in the number of entries of the innermost inline container

@@ -23,6 +23,10 @@ public final class JsonBuilder implements JsonSink {
     private final PackedBuffer values = new PackedBuffer(INITIAL_BYTES);
 
     private final List<Container> containers = new ArrayList<>();
+
+    /// The innermost open container, if `depth` is not 0.
+    private Container current = new Container();
+
     private int depth;
     private int maxDepth;
     private long treeCount;
@@ -184,6 +188,7 @@ public final class JsonBuilder implements JsonSink {
             containers.add(new Container());
         }
         Container container = containers.get(depth++);
+        current = container;
         maxDepth = Math.max(maxDepth, depth);
         container.tag = tag;
         container.start = values.length();
@@ -196,7 +201,7 @@ public final class JsonBuilder implements JsonSink {
 
     @Override
     public void end() {
-        Container container = containers.get(depth - 1);
+        Container container = current;
         if (container.tree == null) {
             values.endContainer(container.start, container.count, treeCount > container.earlierTreeCount);
         } else {
@@ -205,7 +210,9 @@ public final class JsonBuilder implements JsonSink {
             values.truncate(container.start);
             values.addTree(tree);
         }
-        depth--;
+        if (--depth > 0) {
+            current = containers.get(depth - 1);
+        }
         endValue();
     }
 
@@ -214,12 +221,15 @@ public final class JsonBuilder implements JsonSink {
         if (depth == 0) {
             return;
         }
-        Container container = containers.get(depth - 1);
-        boolean isObject = container.tag == Packed.OBJECT;
-        container.hasName = isObject && !container.hasName;
-        if (container.hasName) {
-            return;
+        Container container = current;
+        container.hasName = container.tag == Packed.OBJECT && !container.hasName;
+        if (!container.hasName) {
+            endEntry(container);
         }
+    }
+
+    private void endEntry(Container container) {
+        boolean isObject = container.tag == Packed.OBJECT;
         if (!isObject || !replaceDuplicate(container)) {
             container.count++;
         }

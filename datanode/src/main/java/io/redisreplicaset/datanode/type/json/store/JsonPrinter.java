@@ -38,7 +38,7 @@ public final class JsonPrinter {
 
     private DataReader data = new PackedBuffer(0);
     private JsonFormat format = JsonFormat.COMPACT;
-    private boolean breaksLines;
+    private boolean hasWhitespace;
     private int outerLevels;
 
     private ByteSink sink = NO_SINK;
@@ -98,7 +98,7 @@ public final class JsonPrinter {
     private void begin(JsonNode node, JsonFormat wanted, int level) {
         data = node.data;
         format = wanted;
-        breaksLines = format.newline().length > 0 || format.indent().length > 0;
+        hasWhitespace = format.newline().length + format.indent().length + format.space().length > 0;
         outerLevels = level;
         depth = 0;
         length = 0;
@@ -110,7 +110,7 @@ public final class JsonPrinter {
         }
     }
 
-    /// Prints about `maxBytes` more.
+    /// Prints about `maxBytes` more. It may go on to the end of an inline value.
     ///
     /// @return whether the value is complete
     public boolean printNext(ByteSink out, long maxBytes) {
@@ -120,7 +120,7 @@ public final class JsonPrinter {
             while (depth > 0 && flushedBytes + length - start < maxBytes) {
                 Frame frame = frames.get(depth - 1);
                 if (frame.at < frame.end) {
-                    printValue(frame);
+                    printValues(frame);
                 } else {
                     refillOrClose(frame);
                 }
@@ -191,27 +191,51 @@ public final class JsonPrinter {
 
     // --- values ---
 
-    private void printValue(Frame frame) {
-        separate(frame);
+    /// Prints the values in a frame's buffer, up to the first that needs a frame of its own.
+    private void printValues(Frame frame) {
         PackedBuffer buffer = frame.buffer;
-        int at = frame.at;
-        int tag = buffer.bytes()[at] & 0xFF;
-        frame.at += Packed.length(buffer.bytes(), at);
-        if (tag <= Packed.MAX_SHORT_STRING_BYTES || tag == Packed.STRING) {
+        byte[] bytes = buffer.bytes();
+        for (int at = frame.at; at < frame.end; ) {
+            separate(frame);
+            int tag = bytes[at] & 0xFF;
+            int end = at + Packed.length(bytes, at);
+            if (tag <= Packed.MAX_SHORT_STRING_BYTES) {
+                printShortString(bytes, at + 1, end);
+            } else if (tag < Packed.STRING) {
+                printScalar(tag, buffer, at);
+            } else {
+                frame.at = end;
+                printCompound(tag, buffer, at, end);
+                return;
+            }
+            at = end;
+        }
+        frame.at = frame.end;
+    }
+
+    private void printShortString(byte[] bytes, int from, int to) {
+        ensure((to - from) * JsonEscapes.MAX_EXPANSION + JsonEscapes.SPARE_BYTES + 2);
+        byte[] out = output;
+        out[length] = '"';
+        int end = JsonEscapes.write(bytes, from, to, out, length + 1);
+        out[end] = '"';
+        length = end + 1;
+    }
+
+    private void printCompound(int tag, PackedBuffer buffer, int at, int end) {
+        if (tag == Packed.STRING) {
             write('"');
-            writeEscaped(buffer.bytes(), at + Packed.textOffset(tag), frame.at);
+            writeEscaped(buffer.bytes(), at + Packed.textOffset(tag), end);
             write('"');
         } else if (Packed.isInlineContainer(tag)) {
             Frame inner = openContainer(tag);
             inner.buffer = buffer;
             inner.at = at + Packed.CONTAINER_HEADER_BYTES;
-            inner.end = frame.at;
+            inner.end = end;
         } else if (tag == Packed.STRING_TREE) {
             openText(TextReader.ofBuffer(data, buffer, at));
-        } else if (Packed.isTree(tag)) {
-            openContainer(tag).chunks = TreeHeader.iterator(data, Packed.tree(buffer, at));
         } else {
-            printScalar(tag, buffer, at);
+            openContainer(tag).chunks = TreeHeader.iterator(data, Packed.tree(buffer, at));
         }
     }
 
@@ -219,7 +243,9 @@ public final class JsonPrinter {
         int before = frame.count++;
         if (frame.closer == '}' && (before & 1) == 1) {
             write(':');
-            write(format.space());
+            if (hasWhitespace) {
+                write(format.space());
+            }
         } else if (frame.closer != 0) {
             if (before != 0) {
                 write(',');
@@ -229,7 +255,7 @@ public final class JsonPrinter {
     }
 
     private void breakLine() {
-        if (breaksLines) {
+        if (hasWhitespace) {
             write(format.newline());
             for (int level = 1; level < outerLevels + depth; level++) {
                 write(format.indent());
@@ -277,7 +303,7 @@ public final class JsonPrinter {
     private void writeEscaped(byte[] text, int from, int to) {
         for (int at = from; at < to; at += TEXT_BYTES) {
             int count = Math.min(to - at, TEXT_BYTES);
-            ensure(count * JsonEscapes.MAX_EXPANSION);
+            ensure(count * JsonEscapes.MAX_EXPANSION + JsonEscapes.SPARE_BYTES);
             length = JsonEscapes.write(text, at, at + count, output, length);
         }
     }

@@ -51,11 +51,10 @@ final class PackedBuffer implements DataReader {
     }
 
     private PackedBuffer add(int tag, long content, int contentBytes) {
-        int at = extend(1 + contentBytes);
+        int at = extend(1 + Long.BYTES);
         bytes[at] = (byte) tag;
-        for (int i = 0; i < contentBytes; i++) {
-            bytes[at + 1 + i] = (byte) (content >> (Byte.SIZE * i));
-        }
+        LittleEndian.putLong(bytes, at + 1, content);
+        length = at + 1 + contentBytes;
         return this;
     }
 

@@ -7,23 +7,27 @@ public final class JsonEscapes {
     /// The longest escape sequence, which stands for one byte.
     public static final int MAX_EXPANSION = 6;
 
+    /// Text is copied in words, so this much after its end may be overwritten.
+    public static final int SPARE_BYTES = Long.BYTES;
+
     private static final String HEX_DIGITS = "0123456789abcdef";
     private static final long ONES = 0x0101010101010101L;
     private static final long HIGH_BITS = 0x8080808080808080L;
 
     /// Writes the bytes in `[from, to)`, and returns the offset after them.
     ///
-    /// @param target must have space for [#MAX_EXPANSION] times as many bytes
+    /// @param target must have space for [#MAX_EXPANSION] times as many bytes, and [#SPARE_BYTES] more
     public static int write(byte[] text, int from, int to, byte[] target, int offset) {
         int in = from;
         int out = offset;
         while (in < to) {
-            if (to - in >= Long.BYTES) {
+            if (text.length - in >= Long.BYTES) {
                 long word = LittleEndian.getLong(text, in);
-                if (!needsEscape(word)) {
-                    LittleEndian.putLong(target, out, word);
-                    in += Long.BYTES;
-                    out += Long.BYTES;
+                LittleEndian.putLong(target, out, word);
+                int plain = Math.min(to - in, Long.numberOfTrailingZeros(firstEscape(word)) / Byte.SIZE);
+                in += plain;
+                out += plain;
+                if (plain == Long.BYTES || in == to) {
                     continue;
                 }
             }
@@ -48,9 +52,14 @@ public final class JsonEscapes {
 
     /// Whether any of eight bytes needs an escape sequence.
     public static boolean needsEscape(long word) {
+        return firstEscape(word) != 0;
+    }
+
+    /// Returns a word whose lowest set bit is in the first byte that needs an escape sequence.
+    private static long firstEscape(long word) {
         // A subtraction borrows from a byte's high bit if the byte is below the subtrahend.
         long borrows = (word - ONES * ' ') | ((word ^ (ONES * '"')) - ONES) | ((word ^ (ONES * '\\')) - ONES);
-        return (borrows & ~word & HIGH_BITS) != 0;
+        return borrows & ~word & HIGH_BITS;
     }
 
     private static char letter(byte escaped) {

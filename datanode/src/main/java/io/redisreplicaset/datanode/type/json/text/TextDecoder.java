@@ -40,7 +40,6 @@ public final class TextDecoder implements JsonDecoder {
     private final Utf8Validator validator = new Utf8Validator();
     private final @Nullable LongStringSplitter splitter;
     private byte[] utf8 = {};
-    private char[] nameChars = {};
     private boolean hasInput;
     private boolean isComplete;
     private int depth;
@@ -207,46 +206,50 @@ public final class TextDecoder implements JsonDecoder {
         sink.floating(value);
     }
 
-    /// The non-blocking parser's `getTextCharacters` returns the first name again for each later one.
+    /// Encodes a name into `utf8`, and returns its length. The non-blocking parser's `getTextCharacters` cannot be
+    /// used:
+    /// it returns the first name again for each later one.
     private int encodeName(String name) {
-        if (nameChars.length < name.length()) {
-            nameChars = new char[Math.max(name.length(), 2 * nameChars.length)];
+        byte[] ascii = bufferFor(name.length());
+        int allBits = 0;
+        for (int i = 0; i < name.length(); i++) {
+            allBits |= name.charAt(i);
+            ascii[i] = (byte) name.charAt(i);
         }
-        name.getChars(0, name.length(), nameChars, 0);
-        return encode(nameChars, 0, name.length());
+        return allBits < 0x80 ? name.length() : encodeUnicode(name);
     }
 
+    /// Encodes the current string into `utf8`, and returns its length.
     private int encodeString(JsonParser source) throws IOException {
-        return encode(source.getTextCharacters(), source.getTextOffset(), source.getTextLength());
-    }
-
-    /// Encodes characters into `utf8`, and returns the number of bytes.
-    private int encode(char[] chars, int offset, int length) {
-        if (utf8.length < length) {
-            utf8 = new byte[Math.max(length, 2 * utf8.length)];
-        }
-        byte[] ascii = utf8;
+        char[] chars = source.getTextCharacters();
+        int offset = source.getTextOffset();
+        int length = source.getTextLength();
+        byte[] ascii = bufferFor(length);
         int allBits = 0;
         for (int i = 0; i < length; i++) {
             allBits |= chars[offset + i];
             ascii[i] = (byte) chars[offset + i];
         }
-        if (allBits < 0x80) {
-            return length;
-        }
-        requirePairedSurrogates(chars, offset, offset + length);
-        utf8 = new String(chars, offset, length).getBytes(StandardCharsets.UTF_8);
-        return utf8.length;
+        return allBits < 0x80 ? length : encodeUnicode(new String(chars, offset, length));
     }
 
-    private void requirePairedSurrogates(char[] chars, int from, int to) {
-        for (int at = from; at < to; ) {
-            int codePoint = Character.codePointAt(chars, at, to);
+    private byte[] bufferFor(int length) {
+        if (utf8.length < length) {
+            utf8 = new byte[Math.max(length, 2 * utf8.length)];
+        }
+        return utf8;
+    }
+
+    private int encodeUnicode(String text) {
+        for (int at = 0; at < text.length(); ) {
+            int codePoint = text.codePointAt(at);
             if (codePoint >= Character.MIN_SURROGATE && codePoint <= Character.MAX_SURROGATE) {
                 throw invalid("lone leading surrogate in hex escape");
             }
             at += Character.charCount(codePoint);
         }
+        utf8 = text.getBytes(StandardCharsets.UTF_8);
+        return utf8.length;
     }
 
     private InvalidJsonException invalid(IOException malformed) {
