@@ -1,4 +1,4 @@
-"""Checks the replies to RPUSH against the list that resulted.
+"""Checks the replies to RPUSH against the list that resulted, and likewise for JSON arrays and Bloom filters.
 
 Every write has a unique value, and its reply fixes the value's position. A slot has one list, so two shards that both
 accept writes for the slot extend different copies of it, and give out the same position.
@@ -48,3 +48,27 @@ class History:
         for replica in replicas:
             if replica != stored:
                 yield Violation("DIVERGED", f"a replica's {len(replica)} values differ from the master's {len(stored)}")
+
+
+@dataclass
+class FilterHistory(History):
+    """The writes to one Bloom filter, whose answers count as exact. A reply is 1 for a new item, and no position."""
+
+    rejected: set[int] = field(default_factory=set)
+
+    def sent(self) -> list[int]:
+        return [*(ack.value for ack in self.acknowledged), *self.unknown, *self.rejected]
+
+    def violations(self, stored: Sequence[int], replicas: Sequence[Sequence[int]] = ()) -> Iterator[Violation]:
+        """`stored` has those of the sent items that the filter contains."""
+        present = set(stored)
+        for ack in self.acknowledged:
+            if ack.value not in present:
+                yield Violation("LOST", str(ack))
+            if ack.position != 1:
+                yield Violation("DOUBLED", f"{ack.value} was there before it was added")
+        for value in present & self.rejected:
+            yield Violation("RESURRECTED", f"{value} was rejected")
+        for replica in replicas:
+            if replica != stored:
+                yield Violation("DIVERGED", f"a replica's {len(replica)} items differ from the master's {len(stored)}")

@@ -2,7 +2,7 @@
 
 import unittest
 
-from history import Ack, History
+from history import Ack, FilterHistory, History
 
 MIGRATED = [Ack(value=10, position=1, shard=0), Ack(value=11, position=2, shard=1)]
 
@@ -41,3 +41,18 @@ class HistoryTest(unittest.TestCase):
 
     def test_a_replica_with_other_data_has_diverged(self):
         self.assertEqual(kinds([10, 11], replicas=[[10, 11], [10]]), {"DIVERGED"})
+
+
+class FilterHistoryTest(unittest.TestCase):
+    def kinds(self, stored, reply=1, replicas=()):
+        history = FilterHistory([Ack(10, reply, 0), Ack(11, 1, 1)], unknown={12, 13}, rejected={14})
+        return {violation.kind for violation in history.violations(stored, replicas)}
+
+    def test_items_without_a_reply_may_be_present_or_absent(self):
+        self.assertEqual(self.kinds([10, 11, 12], replicas=[[10, 11, 12]]), set())
+
+    def test_each_violation_is_found(self):
+        self.assertEqual(self.kinds([10]), {"LOST"})
+        self.assertEqual(self.kinds([10, 11], reply=0), {"DOUBLED"})
+        self.assertEqual(self.kinds([10, 11, 14]), {"RESURRECTED"})
+        self.assertEqual(self.kinds([10, 11], replicas=[[10]]), {"DIVERGED"})

@@ -1,6 +1,7 @@
 """The torture test's writes, and the check of the data afterwards."""
 
 import itertools
+import json
 import random
 import time
 from collections import Counter
@@ -8,13 +9,16 @@ from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
 
 from data_node import DataNode
-from history import Ack, History, Violation
+from history import Ack, FilterHistory, History, Violation
 from lib.resp import Connection, Refused
 from lib.waiting import retry_until
 from routing import slot_of, spread_keys
 from sharded_set import ShardedSet, repeating
 
 LISTS = 512
+DOCUMENTS = FILTERS = 64
+# The error rate and the capacity. A smaller filter would have false positives at any error rate.
+FILTER_SIZE = (1e-15, 5000)
 PIPELINE = 100
 PROBES = 20
 BULK_PIPELINE = 1000
@@ -28,8 +32,10 @@ class Load:
         self.seed = seed
         # Long names make a cleanup too large to finish while it cannot commit.
         self.static_keys = [f"static:{number:057}" for number in range(static_keys)]
-        self.keys = spread_keys(LISTS)
-        self.histories = {key: History() for key in self.keys}
+        self.documents = {f"json:{key}" for key in spread_keys(DOCUMENTS)}
+        self.histories = {key: History() for key in [*spread_keys(LISTS), *sorted(self.documents)]}
+        self.histories |= {f"bloom:{key}": FilterHistory() for key in spread_keys(FILTERS)}
+        self.keys = list(self.histories)
         self.values = itertools.count()
         self.writers: list[Writer] = []
 
@@ -41,14 +47,33 @@ class Load:
 
     @contextmanager
     def running(self, max_shards: int) -> Iterator[None]:
-        for link, keys in self._static_batches():
-            if errors := set(link.ask_all([("SET", key, key) for key in keys])) - {b"OK"}:
+        for link, keys in self._batches([*self.static_keys, *self.keys[LISTS:]]):
+            if errors := set(link.ask_all([self._creation(key) for key in keys])) - {b"OK"}:
                 raise errors.pop()
         self.writers = [Writer(self, shard, direct) for shard in range(max_shards) for direct in (False, True)]
         with ExitStack() as threads:
             for writer in self.writers:
                 threads.enter_context(repeating(writer.write, 0))
             yield
+
+    def _creation(self, key: str) -> tuple[object, ...]:
+        if key in self.documents:
+            return "JSON.SET", key, "$", "[]"
+        return ("BF.RESERVE", key, *FILTER_SIZE) if key in self.histories else ("SET", key, key)
+
+    def addition(self, key: str, value: int) -> tuple[object, ...]:
+        if key in self.documents:
+            return "JSON.ARRAPPEND", key, ".", value
+        return "BF.ADD" if isinstance(self.histories[key], FilterHistory) else "RPUSH", key, value
+
+    def _read(self, link: Connection, key: str) -> list[int]:
+        history = self.histories[key]
+        if isinstance(history, FilterHistory):
+            sent = history.sent()
+            return list(itertools.compress(sent, link.call("BF.MEXISTS", key, *sent))) if sent else []
+        if key in self.documents:
+            return list(json.loads(link.call("JSON.GET", key) or "[]"))
+        return list(map(int, link.call("LRANGE", key, 0, -1)))
 
     def violations(self) -> Iterator[Violation]:
         """Requires a settled set without writers."""
@@ -59,11 +84,11 @@ class Load:
                 yield Violation("TWO_WRITERS" if count else "LOST", f"slot {slot_of(key)} has {count} owners")
         for master in masters:
             yield from self._list_violations(master)
-        for link, keys in self._static_batches():
+        for link, keys in self._batches(self.static_keys):
             for key, value in zip(keys, link.ask_all([("GET", key) for key in keys])):
                 if value != key.encode():
                     yield Violation("LOST", f"{key} is {value!r}")
-        extra = sum(master.connect().call("DBSIZE") for master in masters) - len(self.static_keys) - LISTS
+        extra = sum(master.connect().call("DBSIZE") for master in masters) - len(self.static_keys) - len(self.keys)
         if extra > 0:
             yield Violation("RESURRECTED", f"DBSIZE counts {extra} keys too many")
 
@@ -75,13 +100,13 @@ class Load:
         for link in links:
             link.call("READONLY")
         for key in owned_by(master, self.keys):
-            stored, *copies = [list(map(int, link.call("LRANGE", key, 0, -1))) for link in links]
+            stored, *copies = [self._read(link, key) for link in links]
             for kind, detail in self.histories[key].violations(stored, copies):
                 yield Violation(kind, f"{key} in slot {slot_of(key)}: {detail}")
 
-    def _static_batches(self) -> Iterator[tuple[Connection, list[str]]]:
+    def _batches(self, all_keys: list[str]) -> Iterator[tuple[Connection, list[str]]]:
         for master in self.servers.masters.values():
-            link, keys = master.connect(), owned_by(master, self.static_keys)
+            link, keys = master.connect(), owned_by(master, all_keys)
             for first in range(0, len(keys), BULK_PIPELINE):
                 yield link, keys[first : first + BULK_PIPELINE]
 
@@ -127,7 +152,7 @@ class Writer:
         for key, value in writes:
             self.load.histories[key].unknown.add(value)
         try:
-            link.send(*(("RPUSH", *write) for write in writes))
+            link.send(*(self.load.addition(*write) for write in writes))
             for key, value in writes:
                 self._record(key, value, link.read())
         except OSError:
@@ -145,4 +170,6 @@ class Writer:
         self.errors[code] += 1
         if code in REJECTIONS:
             history.unknown.remove(value)
+            if isinstance(history, FilterHistory):
+                history.rejected.add(value)
             self.accepted.discard(key)

@@ -55,7 +55,7 @@ final class Client {
         this.fixedNode = system.nodes().get(number % system.nodes().size());
         this.system = system;
         this.masterships = masterships;
-        this.work = new Work(number, random);
+        this.work = new Work(number, random, system.hasModules());
         this.pauseMicros = pauseMicros;
         this.pipeline = pipeline;
         this.contact = new ConnectionInfo(number, "", 0, false, false);

@@ -9,7 +9,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /// Reads all workload data from one node, in batches that keep the replies small.
@@ -23,17 +26,20 @@ final class ContentReader {
         this.connection = connection;
     }
 
-    /// @param keys all elements that clients tried to add as individual keys
-    Content read(List<Long> keys) throws IOException {
+    /// @param history names the elements that cannot be listed. JSON and Bloom keys are read only if it uses them
+    Content read(List<Operation> history) throws IOException {
+        Set<String> used = history.stream().map(Operation::object).collect(Collectors.toSet());
         Map<ElementContainer, List<Element>> elements = Map.of(
-                ElementContainer.KEYS, keys(keys),
+                ElementContainer.KEYS, keys(sentTo(ElementContainer.KEYS, history)),
+                ElementContainer.JSON_OBJECT, members(sentTo(ElementContainer.JSON_OBJECT, history)),
+                ElementContainer.FILTER, items(sentTo(ElementContainer.FILTER, history)),
                 ElementContainer.SET, scan("SSCAN", ElementContainer.SET.key, 1),
                 ElementContainer.SORTED_SET, inOrderOfScores(),
                 ElementContainer.HASH, scan("HSCAN", ElementContainer.HASH.key, 2),
                 ElementContainer.ANNOUNCED, scan("SSCAN", ElementContainer.ANNOUNCED.key, 1));
         Map<String, List<Long>> lists = new HashMap<>();
         for (GrowingList list : GrowingList.values()) {
-            lists.put(list.key, list(list));
+            lists.put(list.key, list.needsModule() && !used.contains(list.key) ? List.of() : list(list));
         }
         Map<String, List<Long>> queues = new HashMap<>();
         for (String queue : Work.QUEUES) {
@@ -45,7 +51,8 @@ final class ContentReader {
         }
         Map<String, Long> counters = new HashMap<>();
         for (Counter counter : Counter.values()) {
-            counters.put(counter.object, number(execute(counter.reading())));
+            boolean isAbsent = counter.needsModule() && !used.contains(counter.object);
+            counters.put(counter.object, isAbsent ? 0 : number(execute(counter.reading())));
         }
         counters.put(BusyClients.UNFINISHED_SCRIPTS, number(execute(List.of("GET", BusyClients.UNFINISHED_SCRIPTS))));
         return new Content(elements, lists, queues, registers, counters);
@@ -53,10 +60,48 @@ final class ContentReader {
 
     // ------------------------------------------------------------------ elements
 
-    private List<Element> keys(List<Long> asked) throws IOException {
+    /// The elements that clients tried to add to a container, in batches.
+    private static List<List<Long>> sentTo(ElementContainer home, List<Operation> history) {
+        return history.stream()
+                .filter(operation -> operation.verb() == Operation.Verb.ADD
+                        && operation.object().equals(home.key))
+                .map(Operation::element)
+                .sorted()
+                .gather(Gatherers.windowFixed(BATCH_SIZE))
+                .toList();
+    }
+
+    /// A union path returns only values, so a member with a wrong value counts as missing.
+    private List<Element> members(List<List<Long>> asked) throws IOException {
+        List<Element> there = new ArrayList<>();
+        for (List<Long> part : asked) {
+            String path =
+                    part.stream().map(element -> "\"e" + element + "\"").collect(Collectors.joining(",", "$[", "]"));
+            jsonNumbers(execute(List.of("JSON.GET", ElementContainer.JSON_OBJECT.key, path)))
+                    .forEach(value -> there.add(Element.of(value)));
+        }
+        return there;
+    }
+
+    private List<Element> items(List<List<Long>> asked) throws IOException {
+        List<Element> there = new ArrayList<>();
+        for (List<Long> part : asked) {
+            List<RespReply> found = sequence(execute(Stream.concat(
+                            Stream.of("BF.MEXISTS", ElementContainer.FILTER.key),
+                            part.stream().map(String::valueOf))
+                    .toList()));
+            for (int i = 0; i < part.size(); i++) {
+                if (found.get(i).equals(new RespReply.IntegerReply(1))) {
+                    there.add(Element.of(part.get(i)));
+                }
+            }
+        }
+        return there;
+    }
+
+    private List<Element> keys(List<List<Long>> asked) throws IOException {
         Map<Long, Long> there = new TreeMap<>();
-        for (int from = 0; from < asked.size(); from += BATCH_SIZE) {
-            List<Long> part = asked.subList(from, Math.min(asked.size(), from + BATCH_SIZE));
+        for (List<Long> part : asked) {
             Stream<String> words = part.stream().map(element -> ElementContainer.KEYS.key + element);
             List<Long> values =
                     numbers(execute(Stream.concat(Stream.of("MGET"), words).toList()));
@@ -119,9 +164,11 @@ final class ContentReader {
         List<Long> elements = new ArrayList<>();
         List<Long> part;
         do {
-            part = switch (execute(list.reading(elements.size(), BATCH_SIZE))) {
-                case RespReply.Bulk(String text) -> GrowingList.split(text);
-                case RespReply reply -> numbers(reply);
+            RespReply reply = execute(list.reading(elements.size(), BATCH_SIZE));
+            part = switch (list) {
+                case STRING -> GrowingList.split(text(reply));
+                case LIST -> numbers(reply);
+                case JSON_ARRAY -> jsonNumbers(reply);
             };
             elements.addAll(part);
         } while (!part.isEmpty());
@@ -147,6 +194,16 @@ final class ContentReader {
             numbers.add(number(element));
         }
         return numbers;
+    }
+
+    /// Parses a JSON array of integers. A null reply counts as an empty one.
+    private static List<Long> jsonNumbers(RespReply reply) throws IOException {
+        String array = reply instanceof RespReply.Absent ? "[]" : text(reply);
+        return array.equals("[]")
+                ? List.of()
+                : Stream.of(array.substring(1, array.length() - 1).split(",", -1))
+                        .map(Long::valueOf)
+                        .toList();
     }
 
     /// Parses a reply as a number. A null reply counts as 0.

@@ -1,7 +1,6 @@
 package io.redisreplicaset.operator.torture;
 
 import io.redisreplicaset.operator.node.NodeConnection;
-import io.redisreplicaset.operator.torture.Operation.Verb;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,15 +12,11 @@ final class DataCheck {
     private static final int RETRY_MILLIS = 300;
 
     private final SetAccess set;
-    private final List<Long> keys;
+    private final List<Operation> history;
 
     DataCheck(SetAccess set, List<Operation> history) {
         this.set = set;
-        this.keys = history.stream()
-                .filter(operation ->
-                        operation.verb() == Verb.ADD && operation.object().equals(ElementContainer.KEYS.key))
-                .map(Operation::element)
-                .toList();
+        this.history = history;
     }
 
     List<Violation> run(Checker checker) throws IOException, InterruptedException {
@@ -48,7 +43,7 @@ final class DataCheck {
     private Content read(Connector connector) throws IOException, InterruptedException {
         for (int attempt = 1; ; attempt++) {
             try (NodeConnection node = connector.connect()) {
-                return new ContentReader(node).read(keys);
+                return new ContentReader(node).read(history);
             } catch (IOException interrupted) {
                 if (attempt == MAX_ATTEMPTS) {
                     throw interrupted;

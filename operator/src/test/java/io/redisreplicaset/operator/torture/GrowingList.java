@@ -7,7 +7,9 @@ import java.util.stream.IntStream;
 enum GrowingList {
     /// A list stored in one string with APPEND.
     STRING("growing-string"),
-    LIST("growing-list");
+    LIST("growing-list"),
+    /// A JSON document that is an array.
+    JSON_ARRAY("json-array");
 
     /// Elements in the string have a fixed width, so that its length gives a position.
     private static final int ELEMENT_CHARS = 12;
@@ -16,6 +18,10 @@ enum GrowingList {
 
     GrowingList(String key) {
         this.key = key;
+    }
+
+    boolean needsModule() {
+        return this == JSON_ARRAY;
     }
 
     /// The amount by which one element increases STRLEN or LLEN.
@@ -27,11 +33,16 @@ enum GrowingList {
         return switch (this) {
             case STRING -> List.of("APPEND", key, String.format("%0" + ELEMENT_CHARS + "d", element));
             case LIST -> List.of("RPUSH", key, String.valueOf(element));
+            case JSON_ARRAY -> List.of("JSON.ARRAPPEND", key, ".", String.valueOf(element));
         };
     }
 
     List<String> measuring() {
-        return List.of(this == STRING ? "STRLEN" : "LLEN", key);
+        return switch (this) {
+            case STRING -> List.of("STRLEN", key);
+            case LIST -> List.of("LLEN", key);
+            case JSON_ARRAY -> List.of("JSON.ARRLEN", key);
+        };
     }
 
     /// @param from the zero-based index of the first element
@@ -39,7 +50,11 @@ enum GrowingList {
     List<String> reading(int from, int count) {
         String first = String.valueOf(from * unit());
         String last = String.valueOf((from + count) * unit() - 1);
-        return List.of(this == STRING ? "GETRANGE" : "LRANGE", key, first, last);
+        return switch (this) {
+            case STRING -> List.of("GETRANGE", key, first, last);
+            case LIST -> List.of("LRANGE", key, first, last);
+            case JSON_ARRAY -> List.of("JSON.GET", key, "$[" + from + ":" + (from + count) + "]");
+        };
     }
 
     /// Splits the string reply to [#reading] into elements.

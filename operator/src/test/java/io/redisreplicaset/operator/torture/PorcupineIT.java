@@ -36,7 +36,7 @@ final class PorcupineIT {
 
     private final List<RealNode> nodes = new ArrayList<>();
     private final List<Operation> history = new ArrayList<>();
-    private final Work work = new Work(0, new SplittableRandom(1));
+    private final Work work = new Work(0, new SplittableRandom(1), true);
 
     @TempDir
     Path directory = Path.of("");
@@ -187,8 +187,7 @@ final class PorcupineIT {
 
     private List<Kind> check(int master, boolean includesReads) throws IOException, InterruptedException {
         try (NodeConnection connection = connect(master, Optional.empty())) {
-            Content content = new ContentReader(connection)
-                    .read(history.stream().map(Operation::element).toList());
+            Content content = new ContentReader(connection).read(history);
             Stream<String> lines = new PorcupineHistory(history, content, includesReads).lines();
             return new Porcupine(directory)
                     .check(lines).stream().map(Violation::kind).toList();

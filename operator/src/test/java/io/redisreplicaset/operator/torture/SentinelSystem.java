@@ -174,6 +174,11 @@ final class SentinelSystem implements SystemUnderTest {
     }
 
     @Override
+    public boolean hasModules() {
+        return false;
+    }
+
+    @Override
     public boolean supports(Fault fault) {
         return fault == Fault.KILL || fault == Fault.FREEZE;
     }

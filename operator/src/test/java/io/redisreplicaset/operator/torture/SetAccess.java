@@ -24,6 +24,11 @@ interface SetAccess {
     /// The master in the coordinator's current record, never from a cache. Empty if there is none or it is unreadable.
     Optional<MasterSample> sampleMaster();
 
+    /// Whether the servers have JSON and Bloom filters.
+    default boolean hasModules() {
+        return true;
+    }
+
     /// Reads the addresses of the data nodes again, where they can change.
     default void refresh() {}
 }

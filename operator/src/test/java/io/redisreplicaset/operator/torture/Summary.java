@@ -1,9 +1,21 @@
 package io.redisreplicaset.operator.torture;
 
 import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The running totals of a torture run. Thread-safe.
 final class Summary {
+    /// The objects without an acknowledged write. Their checks prove nothing, as when a command is always refused.
+    private final Set<String> unwritten = Stream.of(
+                    Stream.of(ElementContainer.values()).map(container -> container.key),
+                    Stream.of(GrowingList.values()).map(list -> list.key),
+                    Stream.of(Counter.values()).map(counter -> counter.object))
+            .flatMap(names -> names)
+            .collect(Collectors.toCollection(TreeSet::new));
+
     private long begun;
     private int schedules;
     private int failed;
@@ -32,6 +44,7 @@ final class Summary {
         failed += report.hasPassed() ? 0 : 1;
         strikes += report.strikes().size();
         acknowledged += report.acknowledged();
+        unwritten.removeAll(report.written());
         lost += report.lost();
         if (!report.permitsLoss()) {
             guaranteed += report.acknowledged();
@@ -90,7 +103,7 @@ final class Summary {
         return String.format(
                 Locale.ROOT,
                 "%d schedules with %d faults, %d failed; %,d acknowledged writes, %,d lost, %,d operations of unknown"
-                        + " outcome; %,d messages and %,d keyspace events received; longest gap %.2f s",
+                        + " outcome; %,d messages and %,d keyspace events received; longest gap %.2f s%s",
                 schedules,
                 strikes,
                 failed,
@@ -99,6 +112,7 @@ final class Summary {
                 unknown,
                 messages,
                 keyspaceEvents,
-                longestGapMillis / 1_000.0);
+                longestGapMillis / 1_000.0,
+                unwritten.isEmpty() ? "" : "; never written: " + String.join(", ", unwritten));
     }
 }

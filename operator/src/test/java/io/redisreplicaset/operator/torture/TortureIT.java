@@ -19,7 +19,7 @@ final class TortureIT {
         Run run = torture("--seed", seed, "--schedules", "4", "--lanes", "2", "--shrink", "0", "--porcupine");
 
         assertThat(run.code()).as(run.output()).isZero();
-        assertThat(run.output()).contains("4 schedules", " 0 failed");
+        assertThat(run.output()).contains("4 schedules", " 0 failed").doesNotContain("never written");
         assertThat(run.output()).containsPattern("; [1-9][\\d,]* messages and [1-9][\\d,]* keyspace events received");
     }
 

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 
 /// Runs one schedule on a new system: starts the clients, injects the faults, awaits recovery and checks the data.
 final class Trial {
@@ -149,6 +150,7 @@ final class Trial {
                 player.strikes(),
                 player.leftOut(),
                 acknowledged.size(),
+                acknowledged.stream().map(Operation::object).collect(Collectors.toSet()),
                 (int) lost,
                 (int) unknown,
                 notices.size() - events,

@@ -2,11 +2,13 @@ package io.redisreplicaset.operator.torture;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /// The result of one schedule.
 ///
 /// @param acknowledged the number of acknowledged writes
+/// @param written the objects that have an acknowledged write
 /// @param lost the number of acknowledged writes that were lost, whether or not the mode permits it
 /// @param unknown the number of operations with an unknown outcome
 /// @param messages the total that all subscribers received; likewise `keyspaceEvents`
@@ -21,6 +23,7 @@ record TrialReport(
         List<InjectedFault> strikes,
         List<String> leftOut,
         int acknowledged,
+        Set<String> written,
         int lost,
         int unknown,
         int messages,

@@ -47,6 +47,9 @@ final class Work {
     private static final int REMEMBERED = 100;
 
     private final SplittableRandom random;
+    private final List<ElementContainer> containers;
+    private final List<GrowingList> lists;
+    private final List<Counter> counters;
     private final Deque<Added> added = new ArrayDeque<>();
     private long nextElement;
 
@@ -58,7 +61,17 @@ final class Work {
         static final Answer REFUSED = new Answer(Outcome.FAILED, 0);
     }
 
-    Work(int client, SplittableRandom random) {
+    /// @param hasModules whether the servers have JSON and Bloom filters
+    Work(int client, SplittableRandom random, boolean hasModules) {
+        containers = Stream.of(ElementContainer.values())
+                .filter(each -> hasModules || !each.needsModule())
+                .toList();
+        lists = Stream.of(GrowingList.values())
+                .filter(each -> hasModules || !each.needsModule())
+                .toList();
+        counters = Stream.of(Counter.values())
+                .filter(each -> hasModules || !each.needsModule())
+                .toList();
         this.random = random;
         nextElement = (client + 1) * ELEMENTS_A_CLIENT;
     }
@@ -81,7 +94,7 @@ final class Work {
     }
 
     private List<Operation> add(NodeConnection connection, ConnectionInfo contact, int count) {
-        ElementContainer home = oneOf(List.of(ElementContainer.values()));
+        ElementContainer home = oneOf(containers);
         long first = nextElement;
         nextElement += count;
         long began = System.nanoTime();
@@ -95,13 +108,16 @@ final class Work {
             done.add(new Operation(
                     Verb.ADD, home.key, first + i, answer.number(), answer.outcome(), began, ended, contact));
         }
-        if (done.getFirst().outcome() == Outcome.OK && added.size() < REMEMBERED) {
+        if (done.getFirst().outcome() == Outcome.OK && home != ElementContainer.FILTER && added.size() < REMEMBERED) {
             added.add(new Added(home, first));
         }
         return done;
     }
 
     private static Answer classifyAddition(RespReply reply) {
+        if (reply instanceof RespReply.Sequence(List<RespReply> ofItems)) {
+            return classifyAddition(ofItems.getFirst());
+        }
         return reply instanceof RespReply.IntegerReply(long count) && count == 0 ? Answer.REFUSED : classify(reply);
     }
 
@@ -112,11 +128,14 @@ final class Work {
     }
 
     private Operation grow(Verb verb, NodeConnection connection, ConnectionInfo contact) {
-        GrowingList list = oneOf(List.of(GrowingList.values()));
+        GrowingList list = oneOf(lists);
         long element = verb.isRead() ? 0 : nextElement++;
         List<String> words = verb.isRead() ? list.measuring() : list.appending(element);
         return timed(verb, list.key, element, contact, () -> {
-            Answer length = execute(connection, words);
+            if (list == GrowingList.JSON_ARRAY && !verb.isRead()) {
+                createDocument(connection, list.key, "[]");
+            }
+            Answer length = verb.isRead() ? read(connection, words) : execute(connection, words);
             return new Answer(length.outcome(), length.number() / list.unit());
         });
     }
@@ -130,13 +149,18 @@ final class Work {
     }
 
     private Operation count(Verb verb, NodeConnection connection, ConnectionInfo contact) {
-        Counter counter = oneOf(List.of(Counter.values()));
-        return timed(
-                verb,
-                counter.object,
-                0,
-                contact,
-                () -> verb.isRead() ? read(connection, counter.reading()) : execute(connection, counter.increasing()));
+        Counter counter = oneOf(counters);
+        return timed(verb, counter.object, 0, contact, () -> {
+            if (counter == Counter.JSON_NUMBER && !verb.isRead()) {
+                createDocument(connection, counter.object, "0");
+            }
+            return verb.isRead() ? read(connection, counter.reading()) : execute(connection, counter.increasing());
+        });
+    }
+
+    /// A JSON write needs its document. If this fails, that write is refused.
+    private static void createDocument(NodeConnection connection, String key, String json) throws IOException {
+        execute(connection, List.of("JSON.SET", key, "$", json, "NX"));
     }
 
     /// Compare-and-set with WATCH, MULTI and EXEC. It fails if another client writes first.

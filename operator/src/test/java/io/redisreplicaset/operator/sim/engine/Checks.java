@@ -11,6 +11,8 @@ final class Checks {
     private final Timeline time;
     private final SimCluster cluster;
     private final History history;
+    private final ExtendedHistory extendedHistory;
+    private final ExtendedWriter extendedWriter;
     private final Probe probe;
     private Optional<LonelyWrite> lonelyWrite = Optional.empty();
 
@@ -19,6 +21,8 @@ final class Checks {
         this.time = world.time();
         this.cluster = cluster;
         this.history = history;
+        this.extendedHistory = new ExtendedHistory(world.scenario().durability().waitsForQuorum());
+        this.extendedWriter = new ExtendedWriter(world, cluster, extendedHistory);
         this.probe = new Probe(world);
     }
 
@@ -27,12 +31,16 @@ final class Checks {
         long before = history.acknowledgements();
         probe.await("the set has not recovered", () -> cluster.isHealthy() && history.acknowledgements() > before);
         clients.forEach(client -> client.pause(true));
+        extendedWriter.pause(true);
         probe.await("the members' replication offsets differ", this::verifyDigests);
-        probe.await("the set has not stayed healthy", () -> probe.verify(history, cluster) && cluster.isHealthy());
+        probe.await(
+                "the set has not stayed healthy",
+                () -> probe.verify(history, cluster) && extendedHistory.verify(probe, cluster) && cluster.isHealthy());
         lonelyWrite.ifPresent(write -> write.verify(cluster));
         lonelyWrite = Optional.empty();
         cluster.recovered();
         clients.forEach(client -> client.pause(false));
+        extendedWriter.pause(false);
         world.trace().add("checks", "converged", history.acknowledgements() + " writes, " + time.events() + " events");
     }
 
@@ -48,6 +56,7 @@ final class Checks {
     void awaitSave(Pod pod) {
         probe.await(pod.name() + " has not saved", () -> Probe.isOk(probe.ask(pod.address(Pod.PORT), "SAVE")));
         history.saved();
+        extendedHistory.array().saved();
     }
 
     /// Makes a master that is cut off save a write, which the next recovery must account for.

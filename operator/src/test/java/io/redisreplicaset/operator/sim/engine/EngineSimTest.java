@@ -34,6 +34,9 @@ final class EngineSimTest {
     private static final Map<String, Long> MIN_COUNTS = Map.ofEntries(
             Map.entry("acknowledged RPUSH", 300L),
             Map.entry("acknowledged SET", 300L),
+            Map.entry("acknowledged JSON.ARRAPPEND", 50L),
+            Map.entry("acknowledged JSON.NUMINCRBY", 50L),
+            Map.entry("acknowledged BF.INSERT", 50L),
             Map.entry("acknowledged HSET", 50L),
             Map.entry("acknowledged XADD", 50L),
             Map.entry("acknowledged ZINCRBY", 50L),

@@ -13,9 +13,11 @@ final class SetsChecks {
     /// Shared by all writers, so that a write that a cut-over loses, or a second primary, breaks it.
     private final History history = new History(true);
 
+    private final ExtendedHistory extendedHistory = new ExtendedHistory(true);
     private final WriteTimes times;
     private final List<SimCluster> sets = new ArrayList<>();
     private final List<SetWriter> writers = new ArrayList<>();
+    private final List<ExtendedWriter> extendedWriters = new ArrayList<>();
 
     SetsChecks(World world) {
         this.world = world;
@@ -31,6 +33,12 @@ final class SetsChecks {
     void add(SimCluster set) {
         sets.add(set);
         writers.add(new SetWriter(world, set, history, times));
+        extendedWriters.add(new ExtendedWriter(world, set, extendedHistory));
+    }
+
+    private void pauseWriters(boolean pauses) {
+        writers.forEach(writer -> writer.pause(pauses));
+        extendedWriters.forEach(writer -> writer.pause(pauses));
     }
 
     void awaitHealthy(SimCluster set) {
@@ -78,22 +86,24 @@ final class SetsChecks {
     /// The primary must have every acknowledged write, and every member of these standbys the same data as it.
     void awaitConvergence(SimCluster primary, List<SimCluster> standbys) {
         standbys.forEach(this::awaitFollowing);
-        writers.forEach(writer -> writer.pause(true));
+        pauseWriters(true);
         List<Pod> pods = new ArrayList<>(primary.pods());
         standbys.forEach(standby -> pods.addAll(standby.pods()));
         long floor = history.floor();
         probe.await("the sets' digests differ", () -> haveOneDigest(pods));
         standbys.forEach(standby -> times.reached(standby, floor));
-        probe.await(primary.name() + " has not stayed healthy", () -> probe.verify(history, primary));
-        writers.forEach(writer -> writer.pause(false));
+        probe.await(
+                primary.name() + " has not stayed healthy",
+                () -> probe.verify(history, primary) && extendedHistory.verify(probe, primary));
+        pauseWriters(false);
         world.trace().add("checks", "converged", pods.size() + " pods, " + history.acknowledgements() + " writes");
     }
 
     /// Lets time pass without writes, which would only cost CPU time.
     void idle(long nanos) {
-        writers.forEach(writer -> writer.pause(true));
+        pauseWriters(true);
         world.time().runFor(nanos);
-        writers.forEach(writer -> writer.pause(false));
+        pauseWriters(false);
     }
 
     /// A set that was restored from the archive of `original` must have the list that the original had at `target`.

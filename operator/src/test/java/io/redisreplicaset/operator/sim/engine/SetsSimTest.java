@@ -19,8 +19,15 @@ final class SetsSimTest {
     private static final long SEEDS = Long.getLong("sim.seeds", DEFAULT_SEEDS);
     private static final int MANY_SEEDS = 30;
     /// What any [#DEFAULT_SEEDS] consecutive seeds must reach. Without these events, the checks would prove little.
-    private static final List<String> COMMON_EVENTS =
-            List.of("acknowledged RPUSH", "source CutOver", "failback", "clock jump", "restore", "all data lost");
+    private static final List<String> COMMON_EVENTS = List.of(
+            "acknowledged RPUSH",
+            "acknowledged JSON.ARRAPPEND",
+            "acknowledged BF.INSERT",
+            "source CutOver",
+            "failback",
+            "clock jump",
+            "restore",
+            "all data lost");
     /// What any [#MANY_SEEDS] must reach.
     private static final List<String> RARE_EVENTS = List.of(
             "competing cut-overs",

@@ -14,6 +14,7 @@
 /// | [SimCluster], [Pod], [SimProcess] | Kubernetes; a member; one run of its data node |
 /// | [SimCoordinator], [SimLink] | the code around the `FailoverMachine`; its connection to a data node |
 /// | [SimClient], [History], [RespConnection] | the load; its linearizability check; RESP on a socket |
+/// | [ExtendedWriter], [ExtendedHistory] | the load of JSON and Bloom keys in both kinds of run; its check |
 /// | [SimNetwork], [SimSocket] | latency and partitions; TCP |
 /// | [SimTransport], [SimChannel], [SimServerChannel] | Netty on that network |
 /// | [SimDisks], [SimVolume], [SimMemory] | the disk threads; fsync and power cuts; the memory budget |
