@@ -153,6 +153,7 @@ clients: build ## Test the node with redis-py, ioredis, node-redis and go-redis,
 	@config/clients/run
 	@config/clients/suites/run
 	@config/clients/modules/run
+	@config/clients/modules/failover
 	@config/clients/follow
 	@config/clients/dead-master
 	@config/sizes/in-pods 512Mi config/clients/frameworks/run

@@ -252,6 +252,8 @@ def frameworks() -> None:
         command = ["env", f"RRS_NODE_JAVA_OPTS={short_lived_options()}", f"{FRAMEWORKS}/run", *options]
         check(directory, "frameworks", [*IN_PODS, *command], MISSING_TOOL)
         check(directory, "modules", ["config/clients/modules/run"], MISSING_TOOL)
+        command = ["env", f"RRS_NODE_JAVA_OPTS={short_lived_options()}", "config/clients/modules/failover"]
+        check(directory, "modules-failover", command, MISSING_TOOL)
 
 
 def backlogs() -> None:
