@@ -162,7 +162,7 @@ final class DataTypeContractTest {
 
         node.ok("DEL k");
 
-        assertThat(used - node.usedBytes()).isCloseTo(reported, within(64L));
+        assertThat(used - node.usedBytes()).isCloseTo(reported, within(sample.isLarge() ? reported / 10 : 64));
     }
 
     // ---- Writes

@@ -93,7 +93,7 @@ final class SizeScan {
             return false;
         }
         CollectionValue value = owner.collection(key);
-        return value.isLarge() && value.size() > ELEMENT_SAMPLES;
+        return value.isLarge() && (key.isExtended() || value.size() > ELEMENT_SAMPLES);
     }
 
     private void count(Database owner, StoredKey key) {
