@@ -129,6 +129,10 @@ final class SlotMigrationIT {
         repeat(2, "XTRIM {a}stream# MINID 3");
         repeat(2, "XDEL {a}stream# 5-1");
         repeat(2, "XADD {a}stream# IDMP p m * f v");
+        ok(source, "JSON.SET {a}json $ {}");
+        repeat(500, "JSON.SET {a}json $.f# [#,\"" + filler + "\"]");
+        ok(source, "BF.RESERVE {a}bloom 0.001 100000");
+        repeat(500, "BF.ADD {a}bloom #");
         ok(source, "HEXPIRE {a}hash 100000 FIELDS 1 f7");
         ok(source, "SETRANGE {a}large 3000000 end");
         ok(source, "EXPIRE {a}large 100000");
@@ -157,7 +161,10 @@ final class SlotMigrationIT {
     @Test
     void writes_during_a_migration_are_copied_once_and_hidden_until_the_handover() {
         repeat(100, "SADD {a}set #");
+        ok(source, "JSON.SET {a}json $ []");
         Migration migration = startStalled();
+        repeat(100, "JSON.ARRAPPEND {a}json $ #");
+        repeat(300, "BF.ADD {a}bloom #");
         repeat(3000, "INCR {a}counter");
         repeat(10, "SPOP {a}set");
         ok(source, "SET {a}large " + "x".repeat(2 << 20) + " EX 100000");
