@@ -52,6 +52,12 @@ final class CheckCommandTest {
                         "Supported keys: 1. Findings: 6.");
     }
 
+    @ParameterizedTest
+    @CsvSource({"redis-8.8-json.rdb", "valkey-9.1-json.rdb", "redis-8.8-bloom.rdb"})
+    void json_and_bloom_keys_are_no_findings(String name) {
+        assertThat(CheckRun.of(FIXTURES + name).exitCode()).isZero();
+    }
+
     @Test
     void a_search_module_is_a_finding_only_if_it_has_an_index() {
         assertThat(CheckRun.of(FIXTURES + "search-2.10-no-index.rdb").exitCode())

@@ -49,7 +49,9 @@ final class AbsentFeatureTest {
 
     @Test
     void acl_rules_may_name_the_categories_and_subcommands_of_modules_but_no_mistyped_command() {
-        assertThat(node.ask("ACL SETUSER app +@search +@timeseries -@cuckoo +@json +@bloom +ft.config|get -_FT.DEBUG"))
+        assertThat(
+                        node.ask(
+                                "ACL SETUSER app +@search +@timeseries -@cuckoo +@json +@bloom +json.get +ft.config|get -_FT.DEBUG"))
                 .isEqualTo("+OK");
         assertThat(node.ask("ACL SETUSER app -json.sett")).startsWith("-ERR");
         assertThat(node.ask("ACL", "SETUSER", "app", "-ft.config|a b")).startsWith("-ERR");

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Tests how an import identifies its source, with Bloom filters as the type whose commands depend on that.
+/// Tests how an import identifies its source, and applies only the commands that mean the same here.
 final class SourceDialectTest {
     private static final String REDIS = "redis_version:8.8.0";
     private static final String VALKEY = "redis_version:7.2.4\r\nvalkey_version:9.1.0";
@@ -35,6 +35,14 @@ final class SourceDialectTest {
     private void poll() {
         node.advance(1000);
         source.answer();
+    }
+
+    private void failOverTo(String infoServer, String module, int version) {
+        source.stream().closes();
+        source.id = "b".repeat(40);
+        source.runs(infoServer, module, version);
+        source.acceptStream();
+        source.stream().sendsLines("+CONTINUE " + source.id);
     }
 
     private void assertNeedsFullSync() {
@@ -68,6 +76,21 @@ final class SourceDialectTest {
         source.stream().sendsFullSync(source.id, source.offset, "k");
         assertThat(node.status("sourceError")).isEmpty();
         assertThat(node.status("sourceWarning")).contains("the last full sync was needed", "'bf.add'");
+    }
+
+    @Test
+    void a_json_command_that_valkey_understands_otherwise_is_applied_only_from_redis() {
+        source.runs(REDIS, "ReJSON", 80800);
+        source.follow();
+        source.write("JSON.SET d $ [1,2,3]", "JSON.ARRTRIM d $ 1 -1");
+        assertThat(node.ask("JSON.GET d")).isEqualTo("\"[2,3]\"");
+
+        failOverTo(VALKEY, "json", 10002);
+        source.answer();
+        source.write("JSON.ARRAPPEND d $ 4", "JSON.ARRTRIM d $ 1 -1");
+
+        assertThat(node.ask("JSON.GET d")).isEqualTo("\"[2,3,4]\"");
+        assertNeedsFullSync();
     }
 
     @Test
@@ -133,11 +156,7 @@ final class SourceDialectTest {
     @Test
     void after_a_failover_of_the_source_the_stream_waits_until_the_new_master_is_identified() {
         source.follow();
-        source.stream().closes();
-        source.id = "b".repeat(40);
-        source.runs(VALKEY, "bf", 10000);
-        source.acceptStream();
-        source.stream().sendsLines("+CONTINUE " + source.id);
+        failOverTo(VALKEY, "bf", 10000);
 
         source.write("SET plain 1", "BF.ADD f a");
         assertThat(node.ask("EXISTS plain f")).isEqualTo(":0");
