@@ -20,7 +20,8 @@ record Dialect(Paths paths, Set<Trait> traits) {
         KEEPS_EMPTY_ROOT,
         /// A match is skipped if its name or index starts with that of another, as 10 does with 1.
         SKIPS_BY_PREFIX,
-        /// An array of doubles is stored with 16 or 32 bits each while they fit, and arithmetic rounds to that.
+        /// An array of doubles is stored with 16 or 32 bits each, by `FPHA` or while they fit. Arithmetic rounds to
+        /// that.
         PACKS_DOUBLES,
         /// An array of integers is stored with 8, 16 or 32 bits each while they fit, and arithmetic wraps at that.
         WRAPS_PACKED_INTEGERS,

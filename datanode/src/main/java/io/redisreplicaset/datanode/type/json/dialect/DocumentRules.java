@@ -127,7 +127,7 @@ final class DocumentRules {
             return;
         }
         refuseIf(
-                dialect.has(Trait.PACKS_DOUBLES) && isDouble && (float) value == value,
+                dialect.has(Trait.PACKS_DOUBLES) && isDouble,
                 "arithmetic in an array that it may store with less precision");
         refuseIf(
                 dialect.has(Trait.PACKS_DOUBLES) && !isDouble && !isExact && largest >= ValueRules.EXACT_DOUBLE_LIMIT,

@@ -83,10 +83,22 @@ final class PathRules {
                 refuseIf(
                         !isOrder && left instanceof Operand.Query && right instanceof Operand.Query,
                         "a filter that matches one path against another");
+                refuseIf(
+                        (mayBeElement(left) && mayBeFraction(right)) || (mayBeElement(right) && mayBeFraction(left)),
+                        "a filter on numbers that it may store with less precision");
                 checkOperand(left);
                 checkOperand(right);
             }
         }
+    }
+
+    private static boolean mayBeElement(Operand operand) {
+        return operand instanceof Operand.Query query
+                && (query.segments().isEmpty() || !(query.segments().getLast() instanceof Segment.Name));
+    }
+
+    private static boolean mayBeFraction(Operand operand) {
+        return !(operand instanceof Operand.Literal literal) || literal.value().kind() == JsonKind.DOUBLE;
     }
 
     private static void checkOperand(Operand operand) {

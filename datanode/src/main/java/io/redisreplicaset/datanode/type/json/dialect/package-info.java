@@ -3,7 +3,7 @@
 /// other fails the link before it changes anything, and the next full sync brings the source's value.
 ///
 /// Start with [JsonImportRules]. [Dialect] says how a source may differ, and the other `Rules` classes hold the
-/// allow-list. `docs/reference/json.md` describes it for users.
+/// allow-list. `docs/reference/json-import.md` describes it for users.
 @NullMarked
 package io.redisreplicaset.datanode.type.json.dialect;
 

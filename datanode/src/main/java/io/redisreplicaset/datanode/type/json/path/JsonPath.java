@@ -67,10 +67,19 @@ public final class JsonPath {
     }
 
     static JsonPath compile(byte[] text) {
-        if (LosslessUtf8.hasRawBytes(LosslessUtf8.decode(text))) {
+        if (!isAscii(text) && LosslessUtf8.hasRawBytes(LosslessUtf8.decode(text))) {
             throw new ErrorReply("Couldn't parse as UTF-8 string");
         }
         return new JsonPath(text, isRoot(text) ? List.of() : PathParser.parse(withRoot(text)));
+    }
+
+    private static boolean isAscii(byte[] text) {
+        for (byte b : text) {
+            if (b < 0) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /// Returns the JSONPath that means the same as `text`. Syntax errors give positions in it.

@@ -47,7 +47,8 @@ public class PathBudget {
     void spend(long moreSteps) {
         steps += moreSteps;
         if (steps > allowedSteps && unmeasured != null) {
-            allowedSteps += PathLimits.STEPS_PER_DOCUMENT_BYTE * unmeasured.memoryBytes();
+            long ofDocument = PathLimits.STEPS_PER_DOCUMENT_BYTE * unmeasured.memoryBytes();
+            allowedSteps = Math.min(allowedSteps + ofDocument, PathLimits.MAX_STEPS);
             unmeasured = null;
         }
         if (steps > allowedSteps) {

@@ -26,7 +26,11 @@ public final class PathLimits {
     public static final long BASE_STEPS = 10_000_000;
 
     /// The further work for each byte of a searched document, so that a few passes over any document are allowed.
-    public static final long STEPS_PER_DOCUMENT_BYTE = 16;
+    public static final long STEPS_PER_DOCUMENT_BYTE = 8;
+
+    /// The work of a command on documents of any size: a few seconds. It also ends a write in a transaction, which has
+    /// no time limit.
+    public static final long MAX_STEPS = 200_000_000;
 
     private PathLimits() {}
 

@@ -162,6 +162,7 @@ final class JsonImportRulesTest {
             json 10002   | DEL k $.*                                | empties the document
             ReJSON 20803 | NUMINCRBY k $.n 9223372036854775807      | overflow
             ReJSON 80800 | NUMINCRBY k $.v[0] 0.1                   | less precision
+            ReJSON 80800 | DEL k $.v[?(@>0.1)]                      | less precision
             ReJSON 81000 | SET k $.items[*].qty 0                   | a path of this form
             ReJSON 80800 | SET k                                    | number of arguments
             """)
