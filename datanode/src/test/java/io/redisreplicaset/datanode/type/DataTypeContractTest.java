@@ -150,7 +150,7 @@ final class DataTypeContractTest {
     }
 
     @Test
-    void memory_usage_is_what_deleting_the_key_frees_and_a_large_value_is_freed_in_steps() {
+    void memory_usage_is_what_deleting_the_key_frees_and_a_large_value_counts_as_large() {
         times(CHANGES, node::change);
         long reported = Long.parseLong(node.ok("MEMORY USAGE k SAMPLES 0").substring(1));
         long used = node.usedBytes();
