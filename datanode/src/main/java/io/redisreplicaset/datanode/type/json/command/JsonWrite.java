@@ -16,7 +16,6 @@ import io.redisreplicaset.datanode.type.json.store.JsonLocation;
 import io.redisreplicaset.datanode.type.json.store.JsonNode;
 import io.redisreplicaset.datanode.type.json.text.FloatPrecision;
 import io.redisreplicaset.datanode.type.json.text.InvalidJsonException;
-import io.redisreplicaset.datanode.value.CollectionValue;
 import io.redisreplicaset.datanode.value.ExtendedType;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -26,7 +25,8 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// The plan of one write command. Its handler queues edits and their [Effect]s, and writes the reply. Nothing changes
-/// until the handler has returned and all memory is reserved, so a command that fails has changed nothing.
+/// until the handler has returned and all memory is reserved, so a command that fails has changed nothing. The
+/// one exception is [#commitOnError].
 final class JsonWrite implements AutoCloseable {
     /// The heap that is planned for one edit: its target, its result, the queued edit and its effect.
     private static final int EDIT_HEAP_BYTES = 224 + JsonEdits.HEAP_BYTES_PER_EDIT;
@@ -50,7 +50,14 @@ final class JsonWrite implements AutoCloseable {
             return in -> {
                 JsonImportRules.checkDocuments(in);
                 try (JsonWrite write = new JsonWrite(this, in)) {
-                    plan.accept(in, write);
+                    try {
+                        plan.accept(in, write);
+                    } catch (ErrorReply failed) {
+                        if (write.commitsOnError) {
+                            write.commit(event);
+                        }
+                        throw failed;
+                    }
                     write.commit(event);
                 } catch (InvalidJsonException beyondLimit) {
                     throw new ErrorReply("ERR " + beyondLimit.getMessage());
@@ -79,6 +86,7 @@ final class JsonWrite implements AutoCloseable {
     /// Whether a replayed write has found no heap to reserve.
     private boolean isOverBudget;
 
+    private boolean commitsOnError;
     private @Nullable StoredKey deleted;
     private @Nullable JsonNode operand;
 
@@ -86,7 +94,7 @@ final class JsonWrite implements AutoCloseable {
         this.factory = factory;
         this.in = in;
         this.budget = new HeapBudget(in);
-        this.edits = new JsonEdits(in.node().keyspace().values(), CollectionValue::discard);
+        this.edits = new JsonEdits(in.node().keyspace().values(), in.database()::freeValue);
     }
 
     /// See [JsonCodec#readValue]. The result is closed with this plan.
@@ -152,6 +160,12 @@ final class JsonWrite implements AutoCloseable {
             longestPathBytes = pathBytes;
         }
         effects.add(effect);
+    }
+
+    /// Lets the edits so far take effect although the handler is about to throw an error. A command from an upstream
+    /// is exempt, because it has no effects that could describe a part of it.
+    void commitOnError() {
+        commitsOnError = !in.client().isUpstream();
     }
 
     /// A replayed write goes on without the reservation. The master had the memory, and refusing would cost a full

@@ -61,7 +61,7 @@ final class ScalarCommands {
                     if (!operand.kind().isNumber()) {
                         throw new ErrorReply("bad input number");
                     }
-                    return replace(write, document, target, operation.apply(target.value, operand));
+                    return replace(write, document, target, result(write, operation, target.value, operand));
                 });
         if (in.reply().protocol() == 3) {
             results.replyWithAll(in, number -> ReplyForm.number(in.reply(), number));
@@ -74,6 +74,16 @@ final class ScalarCommands {
             results.all().forEach(number -> text.value(number == null ? JsonNode.NULL : number));
             text.close(']');
             text.end();
+        }
+    }
+
+    /// As in RedisJSON, a result that cannot be stored ends the command, but the earlier matches keep theirs.
+    private static JsonNode result(JsonWrite write, Arithmetic operation, JsonNode number, JsonNode operand) {
+        try {
+            return operation.apply(number, operand);
+        } catch (ErrorReply outOfRange) {
+            write.commitOnError();
+            throw outOfRange;
         }
     }
 

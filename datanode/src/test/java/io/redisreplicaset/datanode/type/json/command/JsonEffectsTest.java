@@ -34,7 +34,9 @@ final class JsonEffectsTest {
             String after = node.digest();
             assertThat(replica.digest()).as(String.join(" ", request)).isEqualTo(after);
             if (!after.equals(before)) {
-                assertThat(reply).as(String.join(" ", request)).doesNotStartWith("-");
+                assertThat(reply)
+                        .as(String.join(" ", request))
+                        .matches("[^-].*|-ERR (numeric overflow|result is not a number)");
                 effective.add(request[0]);
             }
         }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A JSON command that meets an error or a limit changes and propagates nothing.
+/// A JSON command that meets a limit changes and propagates nothing.
 final class JsonLimitsTest {
     /// The free memory that large reservations must leave.
     private static final int MARGIN_BYTES = 5 << 20;
@@ -45,10 +45,9 @@ final class JsonLimitsTest {
     }
 
     @Test
-    void an_error_at_a_later_match_leaves_the_earlier_ones_unchanged() {
-        given("{\"a\":1,\"b\":9223372036854775807,\"c\":[1,2],\"d\":[]}");
+    void a_bad_index_at_a_later_match_leaves_the_earlier_ones_unchanged() {
+        given("{\"c\":[1,2],\"d\":[]}");
 
-        assertRefused("JSON.NUMINCRBY k $.* 1", "-ERR numeric overflow");
         assertRefused("JSON.ARRINSERT k $.* 1 0", "-ERR index out of bounds");
     }
 
