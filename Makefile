@@ -191,6 +191,10 @@ bench-scripts: build ## Measure Lua and BullMQ on fresh, warm and just promoted 
 bench-large-keys: build ## Measure how long COPY and DUMP of a large collection block, against Redis and Valkey (ARGS=--help: options).
 	@config/bench/large-keys $(ARGS)
 
+.PHONY: bench-data-types
+bench-data-types: build ## Measure the memory and CPU time of JSON documents and Bloom filters, about three minutes (ARGS=--help: options).
+	@config/bench/data-types $(ARGS)
+
 .PHONY: bench-failover
 bench-failover: build ## Measure the failover against Valkey 9.1 and Redis 8.8 with Sentinel, in the same run.
 	@config/bench/failover $(ARGS)
