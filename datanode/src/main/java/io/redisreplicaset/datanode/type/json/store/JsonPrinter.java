@@ -8,7 +8,6 @@ import io.redisreplicaset.datanode.text.DecimalText;
 import io.redisreplicaset.datanode.type.json.text.JsonEscapes;
 import io.redisreplicaset.datanode.type.json.text.JsonFormat;
 import io.redisreplicaset.datanode.type.json.text.JsonNumbers;
-import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -79,9 +78,9 @@ public final class JsonPrinter {
     }
 
     public byte[] toBytes(JsonNode node) {
-        ByteArrayOutputStream text = new ByteArrayOutputStream();
-        print(node, text::write);
-        return text.toByteArray();
+        PackedBuffer text = new PackedBuffer(0);
+        print(node, text::addBytes);
+        return text.length() == text.bytes().length ? text.bytes() : Arrays.copyOf(text.bytes(), text.length());
     }
 
     /// The length of the compact text. This costs as much as printing it.

@@ -8,11 +8,13 @@ import java.util.Arrays;
 /// [Packed] values on the heap, in a growing array. A position is an index into that array. The references of trees
 /// among the values lead off the heap, so they cannot be followed through this reader.
 final class PackedBuffer implements DataReader {
+    private static final byte[] EMPTY = {};
+
     private byte[] bytes;
     private int length;
 
     PackedBuffer(int capacity) {
-        bytes = new byte[capacity];
+        bytes = capacity == 0 ? EMPTY : new byte[capacity];
     }
 
     /// Reads an array without copying it.
