@@ -12,6 +12,8 @@ import java.util.Map;
 /// Repeated `save` and `client-output-buffer-limit` lines are combined instead.
 public final class SettingsBuilder {
     private static final String RENAME = "rename-command";
+    private static final String NO_MODULES =
+            "modules are not supported. Remove this line: JSON and Bloom filters are built in";
 
     private final Settings settings = new Settings();
     private final Map<Directive<?>, List<String>> gathered = new HashMap<>();
@@ -39,8 +41,7 @@ public final class SettingsBuilder {
         Directive<?> directive = Directives.find(line.name());
         if (directive == null) {
             boolean isModule = line.name().equalsIgnoreCase("loadmodule");
-            throw new ConfigException(
-                    line.location() + (isModule ? ": modules are not supported" : ": unknown directive"));
+            throw new ConfigException(line.location() + ": " + (isModule ? NO_MODULES : "unknown directive"));
         }
         try {
             List<String> words = line.arguments();

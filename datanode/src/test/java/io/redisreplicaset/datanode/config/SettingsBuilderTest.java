@@ -69,7 +69,9 @@ final class SettingsBuilderTest {
         assertThatThrownBy(() -> with("cluster-enabled yes"))
                 .hasMessageEndingWith("use a RedisShardedSet for cluster mode");
         assertThatThrownBy(() -> with("syslog-enabled yes")).hasMessageEndingWith("no syslog, use logfile");
-        assertThatThrownBy(() -> with("loadmodule /x.so")).hasMessageEndingWith("modules are not supported");
+        assertThatThrownBy(() -> with("loadmodule /x.so"))
+                .hasMessageEndingWith(
+                        "modules are not supported. Remove this line: JSON and Bloom filters are built in");
     }
 
     @Test

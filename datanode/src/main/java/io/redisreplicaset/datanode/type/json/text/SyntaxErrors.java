@@ -26,11 +26,21 @@ final class SyntaxErrors {
         if (message.startsWith("Unexpected end-of-input")) {
             return "EOF while parsing " + unfinished(message, context);
         }
+        if (isTrailingComma(message, context)) {
+            return "trailing comma";
+        }
         return TRANSLATIONS.stream()
                 .filter(translation -> message.contains(translation.fragment()))
                 .map(Translation::reason)
                 .findFirst()
                 .orElse("expected value");
+    }
+
+    /// Whether the container's closing bracket stands where an element or a name must follow a comma.
+    private static boolean isTrailingComma(String message, JsonStreamContext context) {
+        return context.inArray()
+                ? message.startsWith("Unexpected character (']'") && !message.contains("numeric value")
+                : message.startsWith("Unexpected character ('}'") && message.contains("to start field name");
     }
 
     private static String unfinished(String message, JsonStreamContext context) {

@@ -78,7 +78,7 @@ public final class TextDecoder implements JsonDecoder {
         if (!hasInput && length > 0) {
             hasInput = true;
             if (bytes[offset] < 0) { // Jackson would skip a byte order mark
-                throw invalid("expected value");
+                throw invalid("expected value", 1);
             }
         }
         int end = offset + length;

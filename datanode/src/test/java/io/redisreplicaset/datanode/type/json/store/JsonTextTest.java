@@ -125,6 +125,12 @@ final class JsonTextTest {
             [1 2]     | expected `,` or `]` at line 1 column 4
             {"a" 1}   | expected `:` at line 1 column 6
             {"a":1 2} | expected `,` or `}` at line 1 column 8
+            {"a":1,}  | trailing comma at line 1 column 8
+            [1, ]     | trailing comma at line 1 column 5
+            [1.]      | invalid number at line 1 column 4
+            {"a":]    | expected value at line 1 column 6
+            [1,}      | expected value at line 1 column 4
+            \uFEFF{}  | expected value at line 1 column 1
             01        | invalid number at line 1 column 2
             1e400     | number out of range at line 1 column 5
             1 2       | trailing characters at line 1 column 3
