@@ -44,6 +44,11 @@ public final class TextDecoder implements JsonDecoder {
     private boolean isComplete;
     private int depth;
 
+    /// Whether the input so far ends with a comma or a colon, and no token has been reported since. Jackson forgets
+    /// that
+    /// between two parts, and would accept `{"a":}`.
+    private boolean isAfterSeparator;
+
     /// Returns a decoder for the text in a request.
     ///
     /// @param length the length of the whole text
@@ -118,6 +123,17 @@ public final class TextDecoder implements JsonDecoder {
         } catch (IOException malformed) {
             throw invalid(malformed);
         }
+        int last = to - 1;
+        while (last >= from && isWhitespace(bytes[last])) {
+            last--;
+        }
+        if (last >= from) {
+            isAfterSeparator = bytes[last] == ',' || bytes[last] == ':';
+        }
+    }
+
+    private static boolean isWhitespace(byte b) {
+        return b == ' ' || b == '\t' || b == '\n' || b == '\r';
     }
 
     /// Reports all complete tokens. Returns null at the end of the text.
@@ -127,6 +143,10 @@ public final class TextDecoder implements JsonDecoder {
             if (isComplete) {
                 throw invalid("trailing characters");
             }
+            if (isAfterSeparator && token.isStructEnd()) {
+                throw invalid("expected value");
+            }
+            isAfterSeparator = false;
             try {
                 report(token);
             } catch (FloatPrecision.OutOfRangeException tooLarge) {

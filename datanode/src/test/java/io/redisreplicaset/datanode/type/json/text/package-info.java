@@ -1,0 +1,4 @@
+@NullMarked
+package io.redisreplicaset.datanode.type.json.text;
+
+import org.jspecify.annotations.NullMarked;
