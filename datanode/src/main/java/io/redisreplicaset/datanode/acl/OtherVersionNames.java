@@ -15,7 +15,7 @@ final class OtherVersionNames {
     private static final Set<String> NAMES = Set.of("""
             @array @cms @cuckoo @search @tdigest @timeseries @topk @vectorset
             host: post stralgo
-            bf.debug bf.load json.debug|depth json.debug|fields json.numpowby
+            json.debug|depth json.debug|fields
             delex digest increx msetex xackdel xcfgset xdelex xidmprecord xnack
             client|capa client|import-source script|show
             hotkeys hotkeys|get hotkeys|help hotkeys|reset hotkeys|start hotkeys|stop

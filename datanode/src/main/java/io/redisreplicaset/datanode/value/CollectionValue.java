@@ -29,7 +29,7 @@ public abstract sealed class CollectionValue
 
     /// The number of hash buckets or tree leaves to defragment or free per incremental step. A step takes about 10
     /// microseconds.
-    protected static final int STEP_SIZE = 32;
+    static final int STEP_SIZE = 32;
 
     final ValueParts parts;
     final Memory memory;
@@ -110,7 +110,7 @@ public abstract sealed class CollectionValue
     ///
     /// @param fill must [reserve][Memory#reserveForElement] memory before each insert, so that the value stays
     ///     consistent enough to be freed
-    protected static <V extends CollectionValue> V fillOrDiscard(V value, Consumer<V> fill) {
+    static <V extends CollectionValue> V fillOrDiscard(V value, Consumer<V> fill) {
         try {
             fill.accept(value);
             return value;

@@ -12,8 +12,7 @@ public interface FullSyncListener {
     String refusal(Optional<String> marker);
 
     /// Returns why this node cannot take the keys that it has loaded beside its data. Unlike after a [#refusal],
-    /// retries
-    /// back off.
+    /// retries back off.
     default Optional<String> refusalOfKeys(Keyspace loaded) {
         return Optional.empty();
     }

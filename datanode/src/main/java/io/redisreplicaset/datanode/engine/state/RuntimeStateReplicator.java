@@ -347,8 +347,6 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
         forkRecord.write(writer);
         if (isMember) {
             typesRecord.write(writer);
-        }
-        if (isMember) {
             leftBehind.write(writer);
         }
         state.forEachRecord(writer::aux);

@@ -24,17 +24,17 @@ final class BloomCommands {
                 .categories(Category.BLOOM, Category.FAST)
                 .key(KeyUse.ADDS)
                 .runs(AddCommands::reserve));
-        table.add(write("bf.add", 3, "Adds an item to a Bloom filter, and creates the filter if needed.")
+        table.add(write("bf.add", 3, "Records one item in a Bloom filter, which is created if needed.")
                 .arguments("key item")
                 .complexity("O(K) in the number of hashes")
                 .key(KeyUse.ADDS)
                 .runs(AddCommands::add));
-        table.add(write("bf.madd", -3, "Adds items to a Bloom filter, and creates the filter if needed.")
+        table.add(write("bf.madd", -3, "Records items in a Bloom filter, which is created if needed.")
                 .arguments("key item...")
                 .complexity("O(K) per item, in the number of hashes")
                 .key(KeyUse.ADDS)
                 .runs(AddCommands::addMany));
-        table.add(write("bf.insert", -4, "Adds items to a Bloom filter, with options for creating it.")
+        table.add(write("bf.insert", -4, "Records items in a Bloom filter, with options for creating it.")
                 .arguments("key [CAPACITY=capacity:integer] [ERROR=error:double] [EXPANSION=expansion:integer]"
                         + " [NOCREATE] [NONSCALING] ITEMS item...")
                 .complexity("O(K) per item, in the number of hashes")

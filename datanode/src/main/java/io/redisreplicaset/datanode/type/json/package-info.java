@@ -1,8 +1,7 @@
 /// The JSON data type, as in Redis 8.8's module `ReJSON`.
 ///
 /// This package connects it to snapshots, the AOF and slot migration: start with [JsonType]. Each subpackage imports
-/// only
-/// those above it.
+/// only those above it.
 ///
 /// | package | job |
 /// |---|---|

@@ -28,7 +28,6 @@ public final class JsonBuilder implements JsonSink {
     private Container current = new Container();
 
     private int depth;
-    private int maxDepth;
     private long treeCount;
 
     /// The leading parts of the current string are in one of these.
@@ -66,10 +65,10 @@ public final class JsonBuilder implements JsonSink {
         if (treeCount > 0) {
             Extent.requireSavable(Extent.of(memory, values, 0, values.length()).textBytes());
             reserve(values.length());
-            input = JsonInput.offHeap(parts, Block.create(memory, values.bytes(), 0, values.length(), true), maxDepth);
+            input = JsonInput.offHeap(parts, Block.create(memory, values.bytes(), 0, values.length(), true));
         } else {
             PackedBuffer copy = new PackedBuffer(values.length()).addBytes(values.bytes(), 0, values.length());
-            input = JsonInput.onHeap(parts, copy, maxDepth);
+            input = JsonInput.onHeap(parts, copy);
         }
         reset();
         return input;
@@ -95,7 +94,6 @@ public final class JsonBuilder implements JsonSink {
         shortText.truncate(0);
         longText = null;
         depth = 0;
-        maxDepth = 0;
         treeCount = 0;
     }
 
@@ -189,7 +187,6 @@ public final class JsonBuilder implements JsonSink {
         }
         Container container = containers.get(depth++);
         current = container;
-        maxDepth = Math.max(maxDepth, depth);
         container.tag = tag;
         container.start = values.length();
         container.entryStart = values.addEmpty(tag).length();

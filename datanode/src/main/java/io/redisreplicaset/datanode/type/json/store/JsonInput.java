@@ -10,34 +10,27 @@ import io.redisreplicaset.datanode.value.ValueParts;
 public final class JsonInput implements AutoCloseable {
     private final ValueParts parts;
     private final JsonNode node;
-    private final int depth;
 
     /// The block of a value off the heap, while this input owns it; otherwise 0.
     private int block;
 
-    private JsonInput(ValueParts parts, JsonNode node, int block, int depth) {
+    private JsonInput(ValueParts parts, JsonNode node, int block) {
         this.parts = parts;
         this.node = node;
         this.block = block;
-        this.depth = depth;
     }
 
-    static JsonInput onHeap(ValueParts parts, PackedBuffer value, int depth) {
-        return new JsonInput(parts, JsonNode.ofBuffer(value), 0, depth);
+    static JsonInput onHeap(ValueParts parts, PackedBuffer value) {
+        return new JsonInput(parts, JsonNode.ofBuffer(value), 0);
     }
 
-    static JsonInput offHeap(ValueParts parts, int block, int depth) {
+    static JsonInput offHeap(ValueParts parts, int block) {
         Memory memory = parts.memory();
-        return new JsonInput(parts, new JsonNode(memory, Block.start(memory, block), parts), block, depth);
+        return new JsonInput(parts, new JsonNode(memory, Block.start(memory, block), parts), block);
     }
 
     public JsonNode node() {
         return node;
-    }
-
-    /// The deepest level of containers in the text. It is [JsonNode#depth], unless a duplicate replaced that member.
-    public int depth() {
-        return depth;
     }
 
     /// Turns the value into a document, which the caller must store or discard. A large value is not copied, so call

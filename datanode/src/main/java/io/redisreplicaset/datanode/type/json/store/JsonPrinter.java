@@ -83,12 +83,6 @@ public final class JsonPrinter {
         return text.length() == text.bytes().length ? text.bytes() : Arrays.copyOf(text.bytes(), text.length());
     }
 
-    /// The length of the compact text. This costs as much as printing it.
-    public long length(JsonNode node) {
-        print(node, NO_SINK);
-        return flushedBytes;
-    }
-
     /// Starts to print a value in steps, without whitespace. It must not change until the last step.
     public void begin(JsonNode node) {
         begin(node, JsonFormat.COMPACT, 0);

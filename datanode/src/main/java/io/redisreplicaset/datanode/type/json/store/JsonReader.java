@@ -19,10 +19,6 @@ public final class JsonReader {
 
     private @Nullable JsonBuilder builder;
 
-    public JsonInput read(ValueParts parts, ByteBuffer text) {
-        return read(parts, text, null, _ -> {});
-    }
-
     /// Parses the remaining bytes of `text`, without changing its position. If this throws, it has allocated nothing.
     ///
     /// @param precision the type to which arrays of numbers are rounded, if any

@@ -8,9 +8,8 @@ import java.util.function.IntUnaryOperator;
 /// One step of defragmenting a document's trees.
 ///
 /// A place among nested trees does not fit in the cursor of [CollectionValue#compact]. So each tree's header records
-/// how
-/// far that tree has come, and a step follows these records from the root. Edits between two steps can make the pass
-/// miss or repeat a part, which is harmless.
+/// how far that tree has come, and a step follows these records from the root. Edits between two steps can make the
+/// pass miss or repeat a part, which is harmless.
 final class TreeCompactor {
     /// The B+ tree leaves and the chunks that a step visits.
     private static final int STEP_SIZE = 8;

@@ -1,9 +1,8 @@
 /// JSON documents off the heap.
 ///
 /// [JsonReader] turns text into a [JsonInput], which becomes a [JsonDocument] or a part of one. [JsonNode] reads a
-/// value
-/// in place, [JsonEdits] changes documents, and [JsonPrinter] turns a value into text again. None of them builds a tree
-/// on the heap.
+/// value in place, [JsonEdits] changes documents, and [JsonPrinter] turns a value into text again. None of them builds
+/// a tree on the heap.
 ///
 /// # Layout
 ///
@@ -21,8 +20,7 @@
 /// ```
 ///
 /// An array's element is found by position. An object's members are in insertion order, and a [MemberIndex] leads from
-/// a
-/// name to its chunk. So reading or changing a value scans one block per tree on the way, and rewrites one block,
+/// a name to its chunk. So reading or changing a value scans one block per tree on the way, and rewrites one block,
 /// whatever the size of the document.
 ///
 /// An inline value that outgrows its limits becomes a tree, and a chunk that outgrows its own is split. A tree becomes
@@ -30,9 +28,8 @@
 /// saved or replicated depends on the layout.
 ///
 /// Each tree's header has its [Extent]: its memory and the length of its text, including the trees within it. Edits
-/// keep
-/// that up to date. So MEMORY USAGE needs no traversal, and neither do the reservation for a copy or the check that a
-/// document still fits in one RDB string.
+/// keep that up to date. So MEMORY USAGE needs no traversal, and neither do the reservation for a copy or the check
+/// that a document still fits in one RDB string.
 ///
 /// # Threads
 ///

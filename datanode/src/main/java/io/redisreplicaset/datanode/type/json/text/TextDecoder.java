@@ -15,8 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// Decodes JSON text (RFC 8259) with Jackson's non-blocking parser.
 ///
 /// As in RedisJSON, the text is UTF-8 without a byte order mark, and surrogates come in pairs. An integer beyond 64
-/// bits
-/// becomes a double, and so does `-0`. A number beyond the range of doubles is an error.
+/// bits becomes a double, and so does `-0`. A number beyond the range of doubles is an error.
 public final class TextDecoder implements JsonDecoder {
     /// Canonical names would be kept in a table that all clients share, and that each new name copies.
     private static final JsonFactory FACTORY = JsonFactory.builder()
@@ -45,8 +44,7 @@ public final class TextDecoder implements JsonDecoder {
     private int depth;
 
     /// Whether the input so far ends with a comma or a colon, and no token has been reported since. Jackson forgets
-    /// that
-    /// between two parts, and would accept `{"a":}`.
+    /// that between two parts, and would accept `{"a":}`.
     private boolean isAfterSeparator;
 
     /// Returns a decoder for the text in a request.
@@ -57,8 +55,7 @@ public final class TextDecoder implements JsonDecoder {
     }
 
     /// Returns a decoder for a saved document. It refuses integers beyond 64 bits, which only valkey-json saves,
-    /// because
-    /// loading must not change a value.
+    /// because loading must not change a value.
     public static TextDecoder ofSaved(JsonSink sink, long length) {
         return new TextDecoder(sink, length, false);
     }

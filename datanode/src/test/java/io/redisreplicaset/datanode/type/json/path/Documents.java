@@ -19,7 +19,7 @@ final class Documents implements AutoCloseable {
 
     JsonNode of(String json) {
         return new JsonReader()
-                .read(parts, ByteBuffer.wrap(json.getBytes(UTF_8)))
+                .read(parts, ByteBuffer.wrap(json.getBytes(UTF_8)), null, _ -> {})
                 .node();
     }
 

@@ -22,7 +22,7 @@ final class Documents implements AutoCloseable {
     }
 
     JsonInput input(byte[] text) {
-        return reader.read(parts, ByteBuffer.wrap(text));
+        return reader.read(parts, ByteBuffer.wrap(text), null, _ -> {});
     }
 
     JsonDocument document(String text) {
