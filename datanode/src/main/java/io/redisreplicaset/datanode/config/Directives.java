@@ -425,14 +425,11 @@ public final class Directives {
             "use-exit-on-panic",
             "watchdog-period");
 
-    /// The directives and aliases above that Redis 7.4 lacks.
+    /// The directives and aliases above that Redis 7.4 lacks, except those of the modules in `MODULE LIST`.
     private static final Set<String> LATER_NAMES = Set.of(
             "primaryauth",
             "primaryuser",
             "availability-zone",
-            "bf-error-rate",
-            "bf-expansion-factor",
-            "bf-initial-size",
             "cluster-slot-stats-enabled",
             "import-mode",
             "rdb-version-check",
@@ -448,7 +445,7 @@ public final class Directives {
 
     private Directives() {}
 
-    /// Whether CONFIG GET returns this name only if asked for it exactly. Patterns match what they match in Redis 7.4.
+    /// Whether CONFIG GET returns this name only if asked for it exactly.
     public static boolean isHidden(String name) {
         return HIDDEN.contains(name)
                 || LATER_NAMES.contains(name)
