@@ -51,7 +51,19 @@ final class SourceDefaults {
         }
         return hasOnlyBuiltInDefaults(source)
                 ? Optional.empty()
-                : Optional.of("the source's " + directive.name() + " cannot be read, and may not be " + builtIn);
+                : Optional.of("the source's " + directive.name() + " cannot be read" + missingPermission(source)
+                        + ", and may differ from " + builtIn);
+    }
+
+    /// The text that names the ACL permission for the refused request; empty if the source has answered.
+    private static String missingPermission(SourceServer source) {
+        if (versionOf(source) >= FIRST_VERSION_WITH_DIRECTIVES) {
+            return " without +config|get";
+        }
+        boolean hasListedArguments = source.module(BloomType.MODULE)
+                .flatMap(SourceServer.Module::arguments)
+                .isPresent();
+        return hasListedArguments ? "" : " without +module|list";
     }
 
     private static boolean hasOnlyBuiltInDefaults(SourceServer source) {

@@ -91,7 +91,8 @@ final class BloomImportTest {
     void a_source_that_hides_its_settings_may_create_filters_only_with_all_parameters() {
         SourceServer source = source(Product.REDIS, 80800, Map.of());
 
-        assertThat(importing(source, "BF.RESERVE f 0.1 5")).contains("bf-expansion-factor cannot be read");
+        assertThat(importing(source, "BF.RESERVE f 0.1 5"))
+                .contains("bf-expansion-factor cannot be read without +config|get, and may differ from 2");
         assertThat(importing(source, "BF.RESERVE f 0.1 5 EXPANSION 2")).isEmpty();
     }
 
@@ -102,7 +103,7 @@ final class BloomImportTest {
         assertThat(importing(plain, "BF.ADD a x")).isEmpty();
         assertThat(importing(plain, "BF.RESERVE b 0.5 5")).contains("error rate above 0.25");
         assertThat(importing(source(Product.REDIS, 20802, Map.of(), "INITIAL_SIZE", "9"), "BF.ADD c x"))
-                .contains("cannot be read");
+                .contains("cannot be read, and may differ from");
     }
 
     @Test
