@@ -8,6 +8,7 @@ import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.spec.KeyUse;
+import io.redisreplicaset.datanode.text.Ascii;
 import io.redisreplicaset.datanode.text.DecimalText;
 import io.redisreplicaset.datanode.type.json.path.Match;
 import io.redisreplicaset.datanode.type.json.store.JsonDocument;
@@ -63,8 +64,9 @@ final class ArrayCommands {
                 .runs(writes.handler("json.arrtrim", ArrayCommands::trim)));
     }
 
-    private static Results plan(List<Match> matches, Target.Order order, Function<Target, @Nullable JsonNode> edit) {
-        return Target.plan(matches, JsonKind.ARRAY::equals, order, edit);
+    private static Results plan(
+            JsonWrite write, List<Match> matches, Target.Order order, Function<Target, @Nullable JsonNode> edit) {
+        return Target.plan(write, matches, JsonKind.ARRAY::equals, order, edit);
     }
 
     private static List<JsonNode> values(Invocation in, JsonWrite write, int from) {
@@ -79,7 +81,7 @@ final class ArrayCommands {
         PathArgument path = PathArgument.at(in, 2);
         List<JsonNode> values = values(in, write, 3);
         JsonDocument document = JsonArguments.existing(in);
-        plan(write.locate(path, document), Target.Order.AS_MATCHED, array -> {
+        plan(write, write.locate(path, document), Target.Order.AS_MATCHED, array -> {
                     in.spend(values.size());
                     write.edits().insert(document, array.location, array.size, values);
                     write.add(Effect.of(Effect.Name.ARRAPPEND, array.location).borrowing(3, in.count()));
@@ -93,7 +95,7 @@ final class ArrayCommands {
         long wanted = JsonArguments.integer(in, 3);
         List<JsonNode> values = values(in, write, 4);
         JsonDocument document = JsonArguments.existing(in);
-        plan(write.locate(path, document), Target.Order.INSIDE_OUT, array -> {
+        plan(write, write.locate(path, document), Target.Order.INSIDE_OUT, array -> {
                     long index = wanted < 0 ? array.size + wanted : wanted;
                     if (index < 0 || index > array.size) {
                         throw new ErrorReply("ERR index out of bounds");
@@ -123,7 +125,10 @@ final class ArrayCommands {
         }
         JsonDocument document = JsonArguments.existing(in);
         Results results = plan(
-                write.locate(path, document), Target.Order.INSIDE_OUT, array -> pop(write, document, array, index));
+                write,
+                write.locate(path, document),
+                Target.Order.INSIDE_OUT,
+                array -> pop(write, document, array, index));
         Consumer<JsonNode> reply = element -> form.write(in, codec, element, JsonFormat.COMPACT);
         if (path.isLegacy()) {
             results.replyWithLast(in, NOT_AN_ARRAY, reply);
@@ -151,7 +156,11 @@ final class ArrayCommands {
         long start = JsonArguments.integer(in, 3);
         long stop = JsonArguments.integer(in, 4);
         JsonDocument document = JsonArguments.existing(in);
-        plan(write.locate(path, document), Target.Order.INSIDE_OUT, array -> trim(write, document, array, start, stop))
+        plan(
+                        write,
+                        write.locate(path, document),
+                        Target.Order.INSIDE_OUT,
+                        array -> trim(write, document, array, start, stop))
                 .replyWithSizes(in, path, NOT_AN_ARRAY);
     }
 
@@ -160,13 +169,13 @@ final class ArrayCommands {
         int first = isInRange ? JsonArguments.nearestElement(start, array.size) : 0;
         int last = isInRange ? JsonArguments.nearestElement(stop, array.size) : -1;
         if (first > last) {
-            write.edits().set(document, array.location, JsonNode.EMPTY_ARRAY);
+            write.edits().replace(document, array.location, array.value, JsonNode.EMPTY_ARRAY);
             write.add(Effect.of(Effect.Name.CLEAR, array.location));
             return array.resize(-array.size);
         }
         write.edits().removeRange(document, array.location, last + 1, array.size);
         write.edits().removeRange(document, array.location, 0, first);
-        write.add(Effect.of(Effect.Name.ARRTRIM, array.location, DecimalText.bytes(first), DecimalText.bytes(last)));
+        write.add(Effect.of(Effect.Name.ARRTRIM, array.location, Ascii.bytes(first + " " + last)));
         return array.resize(last + 1 - first - array.size);
     }
 }

@@ -9,15 +9,14 @@ import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.type.json.path.Match;
+import io.redisreplicaset.datanode.type.json.path.MatchViews;
 import io.redisreplicaset.datanode.type.json.store.JsonDocument;
 import io.redisreplicaset.datanode.type.json.store.JsonKind;
 import io.redisreplicaset.datanode.type.json.store.JsonLocation;
 import io.redisreplicaset.datanode.type.json.store.JsonNode;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /// JSON.DEL, its alias JSON.FORGET, and JSON.CLEAR.
 final class DeleteCommands {
@@ -74,29 +73,28 @@ final class DeleteCommands {
     ///
     /// @param matches in [Match#EDIT_ORDER], so repetitions are adjacent
     private static List<JsonLocation> removable(JsonDocument document, List<Match> matches) {
-        List<JsonLocation> removed = new ArrayList<>();
-        Map<JsonLocation, Integer> removedByParent = new HashMap<>();
-        for (Match match : matches) {
+        // In this order, the matches in one array are interrupted only by deeper ones.
+        @Nullable JsonLocation[] lastByDepth = new JsonLocation[JsonDocument.MAX_DEPTH + 1];
+        int[] goneByDepth = new int[lastByDepth.length];
+        return MatchViews.locations(MatchViews.filter(matches, match -> {
             JsonLocation location = match.location();
             if (location.isRoot()) {
-                continue;
+                return false;
             }
-            boolean isRepeated = !removed.isEmpty() && removed.getLast().equals(location);
-            if (location.name() == null) {
-                JsonLocation array = location.parent();
-                int gone = removedByParent.getOrDefault(array, 0);
-                if (isRepeated
-                        && location.index() + gone
-                                >= Objects.requireNonNull(document.find(array)).size()) {
-                    continue;
-                }
-                removedByParent.put(array, gone + 1);
-            } else if (isRepeated) {
-                continue;
+            int depth = location.depth();
+            JsonLocation last = lastByDepth[depth];
+            int gone = last != null && last.parent().equals(location.parent()) ? goneByDepth[depth] : 0;
+            if (location.equals(last)
+                    && (location.name() != null
+                            || location.index() + gone
+                                    >= Objects.requireNonNull(document.find(location.parent()))
+                                            .size())) {
+                return false;
             }
-            removed.add(location);
-        }
-        return removed;
+            lastByDepth[depth] = location;
+            goneByDepth[depth] = gone + 1;
+            return true;
+        }));
     }
 
     private static void clear(Invocation in, JsonWrite write) {
@@ -105,11 +103,15 @@ final class DeleteCommands {
         }
         PathArgument path = PathArgument.optional(in, 2);
         JsonDocument document = JsonArguments.existing(in);
-        List<Match> matches = Match.outermost(write.locate(path, document).stream()
-                .filter(match -> isClearable(match.node()))
-                .toList());
+        List<Match> matches =
+                Match.outermost(MatchViews.filter(write.locate(path, document), match -> isClearable(match.node())));
         for (Match match : matches) {
-            write.edits().set(document, match.location(), cleared(match.node().kind()));
+            write.edits()
+                    .replace(
+                            document,
+                            match.location(),
+                            match.node(),
+                            cleared(match.node().kind()));
             write.add(Effect.of(Effect.Name.CLEAR, match.location()));
         }
         in.reply().integer(matches.size());

@@ -17,8 +17,20 @@ final class Draft {
     /// The visited children. A removed one maps to null.
     private @Nullable Map<JsonLocation, @Nullable Draft> children;
 
+    private final boolean recordsChildren;
+
     Draft(JsonNode base) {
+        this(base, true);
+    }
+
+    private Draft(JsonNode base, boolean recordsChildren) {
         this.base = base;
+        this.recordsChildren = recordsChildren;
+    }
+
+    /// Returns a draft that records nothing, for edits that visit each place only once.
+    static Draft forOnePass(JsonNode base) {
+        return new Draft(base, false);
     }
 
     boolean isObject() {
@@ -53,13 +65,17 @@ final class Draft {
     }
 
     Draft put(JsonLocation member, JsonNode value) {
-        Draft child = new Draft(value);
-        children().put(member, child);
+        Draft child = new Draft(value, recordsChildren);
+        if (recordsChildren) {
+            children().put(member, child);
+        }
         return child;
     }
 
     void remove(JsonLocation member) {
-        children().put(member, null);
+        if (recordsChildren) {
+            children().put(member, null);
+        }
     }
 
     void replace(JsonNode value) {

@@ -6,22 +6,20 @@ import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.text.Ascii;
 import io.redisreplicaset.datanode.type.json.path.ConcretePath;
 import io.redisreplicaset.datanode.type.json.store.JsonLocation;
+import io.redisreplicaset.datanode.type.json.store.LocationLog;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.stream.Stream;
 
 /// One command for replicas and the AOF: `command key path [words] [borrowed arguments] [options]`. Its path names one
 /// value by member names and non-negative indexes.
 ///
+/// @param words numbers or booleans, separated by spaces
 /// @param from the first of the request's arguments that it repeats, without copying them
 /// @param to the end of those arguments, exclusive
+@SuppressWarnings("ArrayRecordComponent") // the effects that are compared share one empty array
 record Effect(
-        Effect.Name name,
-        int keyIndex,
-        JsonLocation location,
-        List<byte[]> words,
-        int from,
-        int to,
-        List<byte[]> options) {
+        Effect.Name name, int keyIndex, JsonLocation location, byte[] words, int from, int to, List<byte[]> options) {
     enum Name {
         SET,
         MERGE,
@@ -38,8 +36,32 @@ record Effect(
     }
 
     /// An effect on the request's first key.
-    static Effect of(Name name, JsonLocation location, byte[]... words) {
-        return new Effect(name, 1, location, List.of(words), 0, 0, List.of());
+    static Effect of(Name name, JsonLocation location) {
+        return of(name, location, LocationLog.NO_DETAIL);
+    }
+
+    static Effect of(Name name, JsonLocation location, byte[] words) {
+        return new Effect(name, 1, location, words, 0, 0, List.of());
+    }
+
+    /// Adds it to a log, which keeps the rest of it once for a run of effects that differ in location and words.
+    void addTo(LocationLog<Effect> log) {
+        log.add(at(JsonLocation.ROOT, LocationLog.NO_DETAIL), location, words);
+    }
+
+    Effect at(JsonLocation place, byte[] itsWords) {
+        return new Effect(name, keyIndex, place, itsWords, from, to, options);
+    }
+
+    private List<byte[]> splitWords() {
+        List<byte[]> split = new ArrayList<>(2);
+        for (int start = 0, end = 1; end <= words.length; end++) {
+            if (end == words.length || words[end] == ' ') {
+                split.add(Arrays.copyOfRange(words, start, end));
+                start = end + 1;
+            }
+        }
+        return split;
     }
 
     Effect onKey(int index) {
@@ -70,19 +92,20 @@ record Effect(
         for (int i = from; i < to; i++) {
             bytes += request.offHeap(i) == null ? request.length(i) : 0;
         }
-        bytes += Stream.concat(words.stream(), options.stream())
-                .mapToLong(word -> word.length)
-                .sum();
-        return RespWriter.maxRequestBytes(3 + words.size() + to - from + options.size(), bytes);
+        for (byte[] option : options) {
+            bytes += option.length;
+        }
+        return RespWriter.maxRequestBytes(3 + splitWords().size() + to - from + options.size(), bytes + words.length);
     }
 
     void propagate(Invocation in) {
-        byte[][] head = new byte[3 + words.size()][];
+        List<byte[]> split = splitWords();
+        byte[][] head = new byte[3 + split.size()][];
         head[0] = name.command;
         head[1] = in.bytes(keyIndex);
         head[2] = ConcretePath.of(location);
-        for (int i = 0; i < words.size(); i++) {
-            head[3 + i] = words.get(i);
+        for (int i = 0; i < split.size(); i++) {
+            head[3 + i] = split.get(i);
         }
         in.propagateInBatches(head, from, to, options.toArray(byte[][]::new));
     }

@@ -14,6 +14,7 @@ import io.redisreplicaset.datanode.type.json.store.JsonEdits;
 import io.redisreplicaset.datanode.type.json.store.JsonInput;
 import io.redisreplicaset.datanode.type.json.store.JsonLocation;
 import io.redisreplicaset.datanode.type.json.store.JsonNode;
+import io.redisreplicaset.datanode.type.json.store.LocationLog;
 import io.redisreplicaset.datanode.type.json.text.FloatPrecision;
 import io.redisreplicaset.datanode.type.json.text.InvalidJsonException;
 import io.redisreplicaset.datanode.value.ExtendedType;
@@ -28,8 +29,10 @@ import org.jspecify.annotations.Nullable;
 /// until the handler has returned and all memory is reserved, so a command that fails has changed nothing. The
 /// one exception is [#commitOnError].
 final class JsonWrite implements AutoCloseable {
-    /// The heap that is planned for one edit: its target, its result, the queued edit and its effect.
-    private static final int EDIT_HEAP_BYTES = 224 + JsonEdits.HEAP_BYTES_PER_EDIT;
+    /// The heap of a [Draft] or [Target] in its map, and of each step of its location.
+    private static final int RECORD_HEAP_BYTES = 192;
+
+    private static final int STEP_HEAP_BYTES = 24;
 
     /// The heap of a parsed argument, besides its bytes.
     private static final int INPUT_HEAP_BYTES = 160;
@@ -73,12 +76,15 @@ final class JsonWrite implements AutoCloseable {
     private final HeapBudget budget;
     private final JsonEdits edits;
     private final List<JsonInput> inputs = new ArrayList<>();
-    private final List<Effect> effects = new ArrayList<>();
+    private final LocationLog<Effect> effects = new LocationLog<>();
 
     /// The new documents that no key owns yet.
     private final Deque<Creation> creations = new ArrayDeque<>(1);
 
     private long inputBytes;
+
+    /// The heap that has been reserved for the edits and effects.
+    private long planBytes;
 
     /// The bytes of the member names in the longest path of an effect.
     private long longestPathBytes;
@@ -118,22 +124,23 @@ final class JsonWrite implements AutoCloseable {
         return input;
     }
 
-    /// Finds the matches of a path, and accounts for an edit of each.
+    /// Finds the matches of a path.
     List<Match> locate(PathArgument path, JsonDocument document) {
         List<Match> matches = path.locate(document.node());
-        takeHeap((long) matches.size() * EDIT_HEAP_BYTES);
         in.spend(matches.size());
         return matches;
     }
 
-    /// Accounts for the heap and the time of an edit at a location that is not a match.
+    /// Accounts for the heap and the time of a [Draft] or [Target] that is kept for a location.
     void consider(JsonLocation location) {
         byte[] name = location.isRoot() ? null : location.name();
-        takeHeap(EDIT_HEAP_BYTES + (name == null ? 0L : name.length));
+        takeHeap(RECORD_HEAP_BYTES + (long) location.depth() * STEP_HEAP_BYTES + (name == null ? 0L : name.length));
         in.spend(1);
     }
 
+    /// Returns the edits, after accounting for the earlier ones. Call it for each edit.
     JsonEdits edits() {
+        accountForPlan();
         return edits;
     }
 
@@ -159,7 +166,14 @@ final class JsonWrite implements AutoCloseable {
             takeHeap(PATH_COPIES * (pathBytes - longestPathBytes));
             longestPathBytes = pathBytes;
         }
-        effects.add(effect);
+        effect.addTo(effects);
+        accountForPlan();
+    }
+
+    private void accountForPlan() {
+        long bytes = edits.heapBytes() + effects.heapBytes();
+        takeHeap(bytes - planBytes);
+        planBytes = bytes;
     }
 
     /// Lets the edits so far take effect although the handler is about to throw an error. A command from an upstream
@@ -170,7 +184,7 @@ final class JsonWrite implements AutoCloseable {
 
     /// A replayed write goes on without the reservation. The master had the memory, and refusing would cost a full
     /// sync.
-    private void takeHeap(long bytes) {
+    void takeHeap(long bytes) {
         try {
             if (!isOverBudget) {
                 budget.take(bytes);
@@ -184,7 +198,7 @@ final class JsonWrite implements AutoCloseable {
     }
 
     private void commit(String event) {
-        if (effects.isEmpty()) {
+        if (effects.size() == 0) {
             return;
         }
         // A command from an upstream is forwarded as it came.
@@ -193,29 +207,29 @@ final class JsonWrite implements AutoCloseable {
             requireBufferSpace();
         }
         applyEdits();
-        int lastKey = 0;
-        for (Effect effect : effects) {
-            if (effect.keyIndex() != lastKey) {
-                lastKey = effect.keyIndex();
-                in.touched(lastKey);
-                in.event(KeyspaceEvents.MODULE, event, lastKey);
+        int[] lastKey = {0};
+        effects.forEach((effect, location, words) -> {
+            if (effect.keyIndex() != lastKey[0]) {
+                lastKey[0] = effect.keyIndex();
+                in.touched(effect.keyIndex());
+                in.event(KeyspaceEvents.MODULE, event, effect.keyIndex());
             }
             if (propagatesEffects) {
-                effect.propagate(in);
+                effect.at(location, words).propagate(in);
             }
-        }
+        });
         in.changed(effects.size());
     }
 
     /// The dispatcher has reserved buffers only for the size of the request.
     private void requireBufferSpace() {
-        long bytes = 0;
-        for (Effect effect : effects) {
-            long effectBytes = effect.bufferBytes(in.request());
+        long[] bytes = {0};
+        effects.forEach((effect, location, words) -> {
+            long effectBytes = effect.at(location, words).bufferBytes(in.request());
             in.spend(JsonCodec.steps(effectBytes));
-            bytes += effectBytes;
-        }
-        if (bytes > BufferMemory.CHUNK_BYTES && !in.node().changeBuffer().hasSpace(0, bytes)) {
+            bytes[0] += effectBytes;
+        });
+        if (bytes[0] > BufferMemory.CHUNK_BYTES && !in.node().changeBuffer().hasSpace(0, bytes[0])) {
             throw HeapBudget.tooManyChanges();
         }
     }

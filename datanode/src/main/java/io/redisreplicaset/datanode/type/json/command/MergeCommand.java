@@ -25,6 +25,9 @@ final class MergeCommand {
     private final JsonWrite write;
     private final JsonDocument document;
 
+    /// Whether one match can see the edits of another, so that a [Draft] must record them.
+    private boolean overlaps;
+
     private MergeCommand(Invocation in, JsonWrite write, JsonDocument document) {
         this.in = in;
         this.write = write;
@@ -79,8 +82,10 @@ final class MergeCommand {
             write.add(SetCommands.effect(1, member));
             return true;
         }
+        overlaps = !Match.areDisjoint(matches);
         for (Match match : matches) {
-            Draft value = root.find(match.location());
+            account(match.location());
+            Draft value = overlaps ? root.find(match.location()) : Draft.forOnePass(match.node());
             if (value != null) {
                 merge(value, match.location(), patch);
                 write.add(Effect.of(Effect.Name.MERGE, match.location()).borrowing(3, 4));
@@ -99,7 +104,7 @@ final class MergeCommand {
         }
         for (JsonChildren members = patch.children(); members.next(); ) {
             JsonLocation member = location.member(members.name());
-            write.consider(member);
+            account(member);
             Draft old = value.child(member);
             if (members.value().kind() != JsonKind.NULL) {
                 merge(old == null ? value.put(member, JsonNode.NULL) : old, member, members.value());
@@ -107,6 +112,14 @@ final class MergeCommand {
                 value.remove(member);
                 write.edits().remove(document, member);
             }
+        }
+    }
+
+    private void account(JsonLocation location) {
+        if (overlaps) {
+            write.consider(location);
+        } else {
+            in.spend(1);
         }
     }
 

@@ -55,8 +55,8 @@ final class ScalarCommands {
     private void compute(Invocation in, JsonWrite write, Arithmetic operation) {
         PathArgument path = PathArgument.at(in, 2);
         JsonDocument document = JsonArguments.existing(in);
-        Results results =
-                Target.plan(write.locate(path, document), JsonKind::isNumber, Target.Order.AS_MATCHED, target -> {
+        Results results = Target.plan(
+                write, write.locate(path, document), JsonKind::isNumber, Target.Order.AS_MATCHED, target -> {
                     JsonNode operand = write.operand(3);
                     if (!operand.kind().isNumber()) {
                         throw new ErrorReply("bad input number");
@@ -91,6 +91,7 @@ final class ScalarCommands {
         PathArgument path = PathArgument.at(in, 2);
         JsonDocument document = JsonArguments.existing(in);
         Results results = Target.plan(
+                write,
                 write.locate(path, document),
                 JsonKind.BOOLEAN::equals,
                 Target.Order.AS_MATCHED,
@@ -103,8 +104,8 @@ final class ScalarCommands {
     }
 
     private JsonNode replace(JsonWrite write, JsonDocument document, Target target, JsonNode value) {
+        write.edits().replace(document, target.location, target.value, value);
         target.value = value;
-        write.edits().set(document, target.location, value);
         write.add(Effect.of(Effect.Name.SET, target.location, codec.text(value)));
         return value;
     }
@@ -113,7 +114,7 @@ final class ScalarCommands {
         int valueIndex = in.count() == 3 ? 2 : 3;
         PathArgument path = in.count() == 3 ? PathArgument.omitted(in) : PathArgument.at(in, 2);
         JsonDocument document = JsonArguments.existing(in);
-        Target.plan(write.locate(path, document), JsonKind.STRING::equals, Target.Order.AS_MATCHED, target -> {
+        Target.plan(write, write.locate(path, document), JsonKind.STRING::equals, Target.Order.AS_MATCHED, target -> {
                     JsonNode suffix = write.operand(valueIndex);
                     if (suffix.kind() != JsonKind.STRING) {
                         throw JsonErrors.wrongValueType("string");

@@ -11,13 +11,13 @@ import io.redisreplicaset.datanode.command.spec.KeySpec;
 import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.text.Ascii;
 import io.redisreplicaset.datanode.type.json.path.Match;
+import io.redisreplicaset.datanode.type.json.path.MatchViews;
 import io.redisreplicaset.datanode.type.json.path.PathBudget;
 import io.redisreplicaset.datanode.type.json.store.JsonDocument;
 import io.redisreplicaset.datanode.type.json.store.JsonInput;
 import io.redisreplicaset.datanode.type.json.store.JsonLocation;
 import io.redisreplicaset.datanode.type.json.store.JsonNode;
 import io.redisreplicaset.datanode.type.json.text.FloatPrecision;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -131,10 +131,7 @@ final class SetCommands {
 
     private static Places places(JsonWrite write, PathArgument path, JsonDocument document, Condition condition) {
         if (condition != Condition.NX) {
-            List<JsonLocation> existing = new ArrayList<>();
-            for (Match match : Match.outermost(write.locate(path, document))) {
-                existing.add(match.location());
-            }
+            List<JsonLocation> existing = MatchViews.locations(Match.outermost(write.locate(path, document)));
             if (!existing.isEmpty() || condition == Condition.XX) {
                 return new Places(existing, false);
             }

@@ -1,17 +1,18 @@
 package io.redisreplicaset.datanode.type.json.command;
 
 import io.redisreplicaset.datanode.type.json.path.Match;
+import io.redisreplicaset.datanode.type.json.path.MatchViews;
 import io.redisreplicaset.datanode.type.json.store.JsonKind;
 import io.redisreplicaset.datanode.type.json.store.JsonLocation;
 import io.redisreplicaset.datanode.type.json.store.JsonNode;
-import java.util.ArrayList;
+import io.redisreplicaset.datanode.type.json.store.NodeArray;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// A value that a write has matched, as the edits that are planned so far leave it. A path such as `$[0,0]` matches a
@@ -40,28 +41,52 @@ final class Target {
     ///
     /// @param edit queues the edit, and returns its result if it has one
     static Results plan(
-            List<Match> matches, Predicate<JsonKind> applies, Order order, Function<Target, @Nullable JsonNode> edit) {
-        List<Integer> positions = new ArrayList<>();
+            JsonWrite write,
+            List<Match> matches,
+            Predicate<JsonKind> applies,
+            Order order,
+            Function<Target, @Nullable JsonNode> edit) {
+        // The positions in `repeated` are garbage before the results take their place.
+        write.takeHeap((long) matches.size() * NodeArray.SLOT_BYTES);
+        int[] sorted = order == Order.INSIDE_OUT && matches.size() > 1 ? MatchViews.editOrder(matches) : null;
+        Map<Long, Target> repeated = repeated(write, matches);
+        NodeArray results = new NodeArray(matches.size());
+        JsonNode last = null;
+        boolean isEmpty = true;
         for (int i = 0; i < matches.size(); i++) {
-            if (applies.test(matches.get(i).node().kind())) {
-                positions.add(i);
+            int index = sorted == null ? i : sorted[i];
+            Match match = matches.get(index);
+            if (applies.test(match.node().kind())) {
+                Target known = repeated.get(match.node().position());
+                last = edit.apply(known == null ? new Target(match) : known);
+                results.put(index, last);
+                isEmpty = false;
             }
         }
-        if (order == Order.INSIDE_OUT) {
-            positions.sort(Comparator.comparing(i -> matches.get(i).location(), Match.EDIT_ORDER));
+        return new Results(results, last, isEmpty);
+    }
+
+    /// Returns the targets that are matched more than once, by [JsonNode#position].
+    private static Map<Long, Target> repeated(JsonWrite write, List<Match> matches) {
+        if (matches.size() < 2) {
+            return Map.of();
         }
-        Map<JsonLocation, Target> known = new HashMap<>();
-        @Nullable JsonNode[] results = new JsonNode[matches.size()];
-        JsonNode last = null;
-        for (int position : positions) {
-            Match match = matches.get(position);
-            last = edit.apply(
-                    positions.size() == 1
-                            ? new Target(match)
-                            : known.computeIfAbsent(match.location(), _ -> new Target(match)));
-            results[position] = last;
+        long[] positions = new long[matches.size()];
+        Arrays.setAll(positions, i -> matches.get(i).node().position());
+        Arrays.sort(positions);
+        if (IntStream.range(1, positions.length).noneMatch(i -> positions[i - 1] == positions[i])) {
+            return Map.of();
         }
-        return new Results(Arrays.asList(results), last, positions.isEmpty());
+        Map<Long, Target> repeated = new HashMap<>();
+        for (Match match : matches) {
+            long position = match.node().position();
+            int i = Arrays.binarySearch(positions, position);
+            if ((i > 0 && positions[i - 1] == position) || (i + 1 < positions.length && positions[i + 1] == position)) {
+                write.consider(match.location());
+                repeated.putIfAbsent(position, new Target(match));
+            }
+        }
+        return repeated;
     }
 
     /// Changes the size, and returns the new one as a result.

@@ -165,9 +165,9 @@ public final class JsonPath {
             JsonNode node = follow(root, segments.size());
             return node == null ? List.of() : List.of(new Match(locationIn(root, segments.size()), node));
         }
-        var collector = new MatchCollector(budget);
+        var collector = new MatchCollector(root, budget);
         search(root, JsonLocation.ROOT, budget, collector);
-        return collector.matches();
+        return collector;
     }
 
     /// The member name that the path ends with; null if it ends otherwise. The array must not be changed.

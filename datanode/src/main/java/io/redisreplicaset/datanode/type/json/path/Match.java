@@ -2,7 +2,6 @@ package io.redisreplicaset.datanode.type.json.path;
 
 import io.redisreplicaset.datanode.type.json.store.JsonLocation;
 import io.redisreplicaset.datanode.type.json.store.JsonNode;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -18,15 +17,18 @@ public record Match(JsonLocation location, JsonNode node) {
         if (matches.size() < 2) {
             return matches;
         }
-        List<Match> sorted = new ArrayList<>(matches);
-        sorted.sort(Comparator.comparing(Match::location, EDIT_ORDER));
-        List<Match> kept = new ArrayList<>();
-        for (Match match : sorted.reversed()) {
-            if (kept.isEmpty() || !match.isWithin(kept.getLast().location())) {
-                kept.add(match);
+        int[] order = MatchViews.editOrder(matches);
+        int first = order.length;
+        JsonLocation outer = null;
+        for (int i = order.length - 1; i >= 0; i--) {
+            Match match = matches.get(order[i]);
+            if (outer == null || !match.isWithin(outer)) {
+                outer = match.location();
+                order[--first] = order[i];
             }
         }
-        return kept.reversed();
+        int offset = first;
+        return MatchViews.view(order.length - offset, i -> matches.get(order[offset + i]));
     }
 
     private boolean isWithin(JsonLocation outer) {
@@ -52,8 +54,7 @@ public record Match(JsonLocation location, JsonNode node) {
         return ancestor;
     }
 
-    /// The step nearest to the root that differs decides. The locations of one evaluation share their ancestors, so
-    /// the loop mostly ends early.
+    /// The step nearest to the root that differs decides.
     @SuppressWarnings("ReferenceEquality")
     private static int compare(JsonLocation first, JsonLocation second) {
         int order = Integer.compare(second.depth(), first.depth());

@@ -6,26 +6,25 @@ import io.redisreplicaset.datanode.type.json.text.InvalidJsonException;
 import io.redisreplicaset.datanode.value.CollectionValue;
 import io.redisreplicaset.datanode.value.ValueParts;
 import io.redisreplicaset.datanode.value.extended.FieldSink;
-import java.util.ArrayList;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// The edits of one command, to any number of documents, which happen all or not at all.
 ///
-/// Adding an edit changes nothing. [#apply] reserves the memory for all of them, and then runs them in order. Each
-/// location is looked up when its edit runs, so it sees the earlier ones. An edit whose location is missing by then, or
-/// holds another type, is skipped.
+/// Adding an edit changes nothing, but may already throw [MemoryRefusedException]. [#apply] reserves the memory for all
+/// of them, and then runs them in order. Each location is looked up when its edit runs, so it sees the earlier ones. An
+/// edit whose location is missing by then, or holds another type, is skipped.
 ///
 /// New values are copied during [#apply], so they must stay valid until then and must not be part of an edited
-/// document.
-/// Use one [JsonDocument] object per key, since the root may move.
+/// document. Use one [JsonDocument] object per key, since the root may move.
 public final class JsonEdits {
-    /// The heap of one edit, without its location and value.
-    public static final int HEAP_BYTES_PER_EDIT = 64;
-
     /// The engine leaves this much for any command, so smaller growth needs no check against the memory limit.
     private static final long UNCHECKED_BYTES = 64 * 1024;
+
+    /// Queued edits are checked against the memory limit when they add this much, and each time that this doubles.
+    private static final long FIRST_CHECK_BYTES = 1 << 20;
 
     /// The most that an edit allocates besides its value, when it creates a tree or splits a chunk.
     private static final long MAX_LAYOUT_BYTES = 16 * 1024;
@@ -36,11 +35,25 @@ public final class JsonEdits {
     /// The copy-on-write memory of an edit: its block, the headers and the B+ tree nodes above it.
     private static final long COPY_ON_WRITE_BYTES = 32 * 1024;
 
-    private record Edit(JsonDocument document, Consumer<DocumentEditor> action) {}
+    private enum Action {
+        SET,
+        /// The detail is the packed value.
+        SET_SCALAR,
+        REMOVE,
+        /// The detail is the index.
+        INSERT,
+        /// The detail is the first index and the end.
+        REMOVE_RANGE,
+        APPEND
+    }
+
+    /// The part of an edit that the matches of a path mostly share.
+    private record Edit(JsonDocument document, Action action, List<JsonNode> values) {}
 
     private final ValueParts parts;
     private final Consumer<CollectionValue> lazyFree;
-    private final List<Edit> edits = new ArrayList<>();
+    private final LocationLog<Edit> edits = new LocationLog<>();
+    private @Nullable JsonDocument lastDocument;
     private long addedBytes;
     private long addedTextBytes;
 
@@ -48,6 +61,7 @@ public final class JsonEdits {
     private long documentBytes;
 
     private int reservedEdits;
+    private long nextCheckBytes = FIRST_CHECK_BYTES;
 
     /// The last value that was measured. A path with many matches sets the same one each time.
     private @Nullable JsonNode measured;
@@ -68,7 +82,7 @@ public final class JsonEdits {
     public void set(JsonDocument document, JsonLocation location, JsonNode value) {
         measure(value, location.depth());
         byte[] name = location.name();
-        add(document, editor -> editor.set(location, value));
+        addSet(document, location, value);
         if (name != null) {
             addedBytes += name.length + MemberIndex.ENTRY_BYTES;
             addedTextBytes += Extent.PUNCTUATION_BYTES + Extent.escapedLength(PackedBuffer.wrap(name), 0, name.length);
@@ -76,12 +90,31 @@ public final class JsonEdits {
         requireSavable(document);
     }
 
+    /// Like [#set], for a location that holds `old`. Only the growth needs memory, so this can clear values and count
+    /// in a full data node.
+    public void replace(JsonDocument document, JsonLocation location, JsonNode old, JsonNode value) {
+        measure(value, location.depth());
+        addedBytes -= Math.min(measuredBytes, old.memoryBytes());
+        addSet(document, location, value);
+        requireSavable(document);
+    }
+
+    private void addSet(JsonDocument document, JsonLocation location, JsonNode value) {
+        if (value.isSmallScalar()) {
+            byte[] packed = new byte[Packed.length(value.data, value.at)];
+            value.data.copyOut(value.at, packed, 0, packed.length);
+            add(new Edit(document, Action.SET_SCALAR, List.of()), location, packed);
+        } else {
+            add(new Edit(document, Action.SET, List.of(value)), location, LocationLog.NO_DETAIL);
+        }
+    }
+
     /// Removes a member or an element.
     public void remove(JsonDocument document, JsonLocation location) {
         if (location.isRoot()) {
             throw new IllegalArgumentException("the root is removed with its key");
         }
-        add(document, editor -> editor.remove(location));
+        add(new Edit(document, Action.REMOVE, List.of()), location, LocationLog.NO_DETAIL);
     }
 
     /// Inserts elements before an index. An index beyond the end appends them.
@@ -91,13 +124,18 @@ public final class JsonEdits {
         for (JsonNode value : values) {
             measure(value, array.depth() + 1);
         }
-        add(document, editor -> editor.insert(array, index, values));
+        add(
+                new Edit(document, Action.INSERT, values),
+                array,
+                ByteBuffer.allocate(Integer.BYTES).putInt(index).array());
         requireSavable(document);
     }
 
     /// Removes those elements in `[from, to)` that exist.
     public void removeRange(JsonDocument document, JsonLocation array, int from, int to) {
-        add(document, editor -> editor.removeRange(array, from, to));
+        byte[] range =
+                ByteBuffer.allocate(2 * Integer.BYTES).putInt(from).putInt(to).array();
+        add(new Edit(document, Action.REMOVE_RANGE, List.of()), array, range);
     }
 
     /// Appends one string to another.
@@ -105,7 +143,7 @@ public final class JsonEdits {
     /// @throws InvalidJsonException if the document would become too large
     public void append(JsonDocument document, JsonLocation string, JsonNode suffix) {
         measure(suffix, 0);
-        add(document, editor -> editor.append(string, suffix));
+        add(new Edit(document, Action.APPEND, List.of(suffix)), string, LocationLog.NO_DETAIL);
         requireSavable(document);
     }
 
@@ -113,17 +151,24 @@ public final class JsonEdits {
         return edits.size();
     }
 
+    /// The heap of the queued edits.
+    public long heapBytes() {
+        return edits.heapBytes();
+    }
+
     @SuppressWarnings("ReferenceEquality") // views have no other identity
-    private void add(JsonDocument document, Consumer<DocumentEditor> action) {
-        if (edits.isEmpty() || edits.getLast().document() != document) {
-            documentBytes += document.bytes(0);
+    private void add(Edit edit, JsonLocation location, byte[] detail) {
+        if (lastDocument != edit.document()) {
+            lastDocument = edit.document();
+            documentBytes += lastDocument.bytes(0);
         }
-        edits.add(new Edit(document, action));
+        edits.add(edit, location, detail);
     }
 
     @SuppressWarnings("ReferenceEquality")
     private void measure(JsonNode value, int levelsAbove) {
         if (value != measured) {
+            refuseEarly();
             measured = value;
             measuredDepth = value.depth();
             measuredBytes = value.memoryBytes();
@@ -134,6 +179,21 @@ public final class JsonEdits {
         }
         addedBytes += measuredBytes;
         addedTextBytes += measuredTextBytes;
+    }
+
+    /// Measuring walks through a value. Without this check, a command that repeats large values at many matches would
+    /// walk through far more than can be stored.
+    private void refuseEarly() {
+        if (addedBytes >= nextCheckBytes) {
+            if (!parts.memory().affords(addedBytes)) {
+                throw noMemoryFor(addedBytes);
+            }
+            nextCheckBytes = 2 * addedBytes;
+        }
+    }
+
+    private static MemoryRefusedException noMemoryFor(long bytes) {
+        return new MemoryRefusedException("not enough memory to add " + bytes + " bytes to a document");
     }
 
     private void requireSavable(JsonDocument document) {
@@ -163,7 +223,7 @@ public final class JsonEdits {
                 || memory.affords(bytes);
         long layoutBytes = Math.min(edits.size() * MAX_LAYOUT_BYTES, MAX_LAYOUT_FACTOR * (documentBytes + bytes));
         if (bytes > 0 && !(isAffordable && memory.prepare(bytes + layoutBytes))) {
-            throw new MemoryRefusedException("not enough memory to add " + bytes + " bytes to a document");
+            throw noMemoryFor(bytes);
         }
         reservedEdits = edits.size();
     }
@@ -173,8 +233,21 @@ public final class JsonEdits {
     /// @throws MemoryRefusedException if the memory is not available; nothing has changed then
     public void apply() {
         reserve();
-        for (Edit edit : edits) {
-            edit.action().accept(new DocumentEditor(edit.document(), parts, lazyFree));
+        edits.forEach(this::run);
+    }
+
+    private void run(Edit edit, JsonLocation location, byte[] detail) {
+        DocumentEditor editor = new DocumentEditor(edit.document(), parts, lazyFree);
+        switch (edit.action()) {
+            case SET -> editor.set(location, edit.values().getFirst());
+            case SET_SCALAR -> editor.set(location, JsonNode.ofBuffer(PackedBuffer.wrap(detail)));
+            case REMOVE -> editor.remove(location);
+            case INSERT -> editor.insert(location, ByteBuffer.wrap(detail).getInt(), edit.values());
+            case REMOVE_RANGE -> {
+                ByteBuffer range = ByteBuffer.wrap(detail);
+                editor.removeRange(location, range.getInt(), range.getInt());
+            }
+            case APPEND -> editor.append(location, edit.values().getFirst());
         }
     }
 }

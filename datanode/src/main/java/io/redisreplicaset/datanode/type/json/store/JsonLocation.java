@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The chain of member names and array indexes that leads from a document's root to one value. It is immutable, shares
 /// its steps with its parent, and stays meaningful when the document changes.
-public final class JsonLocation {
+public final class JsonLocation implements Comparable<JsonLocation> {
     public static final JsonLocation ROOT = new JsonLocation(null, null, 0);
 
     private final @Nullable JsonLocation parent;
@@ -61,6 +61,27 @@ public final class JsonLocation {
             steps[step.depth - 1] = step;
         }
         return steps;
+    }
+
+    /// Counts the leading steps that two results of [#steps] have in common.
+    public static int sharedSteps(JsonLocation[] first, JsonLocation[] second) {
+        int count = 0;
+        while (count < Math.min(first.length, second.length)
+                && first[count].index == second[count].index
+                && Arrays.equals(first[count].name, second[count].name)) {
+            count++;
+        }
+        return count;
+    }
+
+    /// An arbitrary order. With it, a hash map stays fast when a client chooses names whose hash codes collide.
+    @Override
+    public int compareTo(JsonLocation other) {
+        if (parent == null || other.parent == null) {
+            return Integer.compare(depth, other.depth);
+        }
+        int order = index == other.index ? Arrays.compare(name, other.name) : Integer.compare(index, other.index);
+        return order == 0 ? parent.compareTo(other.parent) : order;
     }
 
     @Override

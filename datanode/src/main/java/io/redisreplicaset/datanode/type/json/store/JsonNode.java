@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// A read-only view of one value: in a [JsonDocument], in a [JsonInput], or a constant on the heap. It is valid until
 /// its document changes or its input is closed, and never beyond the command.
 public final class JsonNode {
-    private static final int MAX_SCALAR_BYTES = 1 + Long.BYTES;
+    static final int MAX_SCALAR_BYTES = 1 + Long.BYTES;
 
     public static final JsonNode NULL = ofBuffer(scalar().addTag(Packed.NULL));
     public static final JsonNode EMPTY_ARRAY = ofBuffer(scalar().addEmpty(Packed.ARRAY));
@@ -70,8 +70,13 @@ public final class JsonNode {
         return Packed.tag(data, at);
     }
 
-    /// Another value of the same document.
-    JsonNode nodeAt(long position) {
+    /// Identifies this value among those of its document, until that changes.
+    public long position() {
+        return at;
+    }
+
+    /// Returns the value of the same document that has this [#position].
+    public JsonNode nodeAt(long position) {
         return new JsonNode(data, position, parts);
     }
 
@@ -80,6 +85,11 @@ public final class JsonNode {
     }
 
     // --- scalars ---
+
+    /// Whether this is no container, and no larger than a number.
+    boolean isSmallScalar() {
+        return !Packed.isTree(tag()) && !kind().isContainer() && Packed.length(data, at) <= MAX_SCALAR_BYTES;
+    }
 
     public boolean booleanValue() {
         return tag() == Packed.TRUE;

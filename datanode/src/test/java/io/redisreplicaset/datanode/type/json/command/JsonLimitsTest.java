@@ -91,6 +91,15 @@ final class JsonLimitsTest {
     }
 
     @Test
+    void a_write_that_cannot_fit_is_refused_before_all_its_values_are_measured() {
+        given("[[]" + ",[0]".repeat(2000) + "]");
+        node.leaveFree(MARGIN_BYTES + 3_000_000);
+
+        // The first array is planned last, and would fail with another error.
+        assertRefused("JSON.ARRINSERT k $[*] 1 " + LARGE + " " + LARGE, "-OOM");
+    }
+
+    @Test
     void a_write_is_refused_if_its_effects_do_not_fit() {
         given("{" + LARGE + ":" + array(300, "0") + "}");
         node.leaveFree(MARGIN_BYTES + 3_000_000);
@@ -100,10 +109,28 @@ final class JsonLimitsTest {
 
     @Test
     void a_write_is_refused_if_its_matches_do_not_fit_the_heap() {
-        given(array(50_000, "0"));
+        given(array(300_000, "0"));
         node.leaveFree(MARGIN_BYTES + 3_000_000);
 
         assertRefused("JSON.NUMINCRBY k $[*] 1", "-OOM");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "JSON.SET k $[*].n 2",
+                "JSON.MERGE k $[*] {\"n\":2}",
+                "JSON.NUMINCRBY k $..n 1",
+                "JSON.ARRPOP k $[*].l",
+                "JSON.CLEAR k $[*].l",
+                "JSON.DEL k $..n",
+                "JSON.DEL k $[1:]"
+            })
+    void a_write_needs_little_memory_for_each_match(String request) {
+        given(array(30_000, "{\"n\":1,\"l\":[0]}"));
+        node.leaveFree(MARGIN_BYTES + 30_000 * 250);
+
+        assertThat(client.send(request.split(" ", -1))).doesNotStartWith("-");
     }
 
     @Test
