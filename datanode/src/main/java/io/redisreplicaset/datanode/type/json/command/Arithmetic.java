@@ -1,7 +1,6 @@
 package io.redisreplicaset.datanode.type.json.command;
 
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
-import io.redisreplicaset.datanode.type.json.store.JsonKind;
 import io.redisreplicaset.datanode.type.json.store.JsonNode;
 
 /// The operations of JSON.NUMINCRBY, JSON.NUMMULTBY and JSON.NUMPOWBY. Two signed 64-bit integers give such an integer
@@ -13,13 +12,9 @@ enum Arithmetic {
 
     private static final long MAX_EXPONENT = (1L << 32) - 1;
 
-    static boolean isLong(JsonNode number) {
-        return number.kind() == JsonKind.INTEGER && !number.isUnsigned();
-    }
-
     /// @throws ErrorReply the result cannot be stored
     JsonNode apply(JsonNode number, JsonNode operand) {
-        if (isLong(number) && isLong(operand)) {
+        if (number.isLong() && operand.isLong()) {
             try {
                 return JsonNode.of(exact(number.longValue(), operand.longValue()));
             } catch (ArithmeticException _) {

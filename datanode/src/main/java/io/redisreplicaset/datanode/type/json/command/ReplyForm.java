@@ -54,7 +54,7 @@ enum ReplyForm {
 
     /// Writes a number as an integer if it is a signed 64-bit one, and otherwise as a double.
     static void number(RespWriter reply, JsonNode number) {
-        if (Arithmetic.isLong(number)) {
+        if (number.isLong()) {
             reply.integer(number.longValue());
         } else {
             reply.decimal(FloatText.text(number.doubleValue()));

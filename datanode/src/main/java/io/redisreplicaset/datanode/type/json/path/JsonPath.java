@@ -17,9 +17,6 @@ import org.jspecify.annotations.Nullable;
 /// within another (`$..*`); see [Match#outermost]. A method with a [PathBudget] throws an [ErrorReply] at a limit, so a
 /// write must evaluate its path before it changes anything.
 public final class JsonPath {
-    /// `$`.
-    public static final JsonPath ROOT = compile(new byte[] {'$'});
-
     /// `.`, the default path of most commands.
     public static final JsonPath LEGACY_ROOT = compile(new byte[] {'.'});
 

@@ -47,14 +47,10 @@ public enum Operator {
 
     /// Only two signed 64-bit integers are compared exactly. Any other pair is compared as doubles, as in Redis.
     private static int compareNumbers(JsonNode left, JsonNode right) {
-        if (isLong(left) && isLong(right)) {
+        if (left.isLong() && right.isLong()) {
             return Long.compare(left.longValue(), right.longValue());
         }
         // Adding zero turns -0.0 into 0.0.
         return Double.compare(left.doubleValue() + 0.0, right.doubleValue() + 0.0);
-    }
-
-    private static boolean isLong(JsonNode number) {
-        return number.kind() == JsonKind.INTEGER && !number.isUnsigned();
     }
 }

@@ -2,7 +2,7 @@ package io.redisreplicaset.datanode.type.json.store;
 
 import java.math.BigDecimal;
 
-/// Equality and order of values, whatever their layout.
+/// Equality of values, whatever their layout.
 final class JsonComparison {
     /// Integers below this magnitude convert to doubles exactly.
     private static final double MAX_EXACT = 0x1p53;
@@ -16,7 +16,7 @@ final class JsonComparison {
         return switch (kind) {
             case NULL -> true;
             case BOOLEAN -> left.booleanValue() == right.booleanValue();
-            case INTEGER, DOUBLE -> compareNumbers(left, right) == 0;
+            case INTEGER, DOUBLE -> areEqualNumbers(left, right);
             case STRING -> left.size() == right.size() && left.compareString(right) == 0;
             case ARRAY -> left.size() == right.size() && haveEqualElements(left, right, byValue);
             case OBJECT -> left.size() == right.size() && haveEqualMembers(left, right, byValue);
@@ -43,13 +43,10 @@ final class JsonComparison {
         return true;
     }
 
-    static int compareNumbers(JsonNode left, JsonNode right) {
+    private static boolean areEqualNumbers(JsonNode left, JsonNode right) {
         double a = left.doubleValue();
-        double b = right.doubleValue();
-        if (a != b) {
-            return a < b ? -1 : 1;
-        }
-        return Math.abs(a) < MAX_EXACT ? 0 : exact(left).compareTo(exact(right));
+        return a == right.doubleValue()
+                && (Math.abs(a) < MAX_EXACT || exact(left).compareTo(exact(right)) == 0);
     }
 
     private static BigDecimal exact(JsonNode number) {

@@ -147,10 +147,6 @@ public final class JsonEdits {
         requireSavable(document);
     }
 
-    public int count() {
-        return edits.size();
-    }
-
     /// The heap of the queued edits.
     public long heapBytes() {
         return edits.heapBytes();
@@ -202,16 +198,10 @@ public final class JsonEdits {
         }
     }
 
-    /// Reserves the memory for all edits so far. Removals are never refused.
+    /// Reserves the memory for all edits so far, and `extraBytes` for the command's other changes, such as new keys.
+    /// Removals are never refused.
     ///
     /// @throws MemoryRefusedException if the memory is not available
-    public void reserve() {
-        if (reservedEdits != edits.size()) {
-            reserve(0);
-        }
-    }
-
-    /// Like [#reserve()], and also reserves `extraBytes` for the command's other changes, such as new keys.
     public void reserve(long extraBytes) {
         long bytes = addedBytes + extraBytes;
         Memory memory = parts.memory();
@@ -232,7 +222,9 @@ public final class JsonEdits {
     ///
     /// @throws MemoryRefusedException if the memory is not available; nothing has changed then
     public void apply() {
-        reserve();
+        if (reservedEdits != edits.size()) {
+            reserve(0);
+        }
         edits.forEach(this::run);
     }
 

@@ -50,10 +50,6 @@ public final class JsonNode {
         return ofBuffer(scalar().addInteger(value));
     }
 
-    public static JsonNode ofUnsigned(long bits) {
-        return ofBuffer(scalar().addUnsigned(bits));
-    }
-
     public static JsonNode of(double value) {
         if (!Double.isFinite(value)) {
             throw new IllegalArgumentException("JSON has no number " + value);
@@ -98,6 +94,11 @@ public final class JsonNode {
     /// The value of an integer, or its bits if it [#isUnsigned].
     public long longValue() {
         return Packed.bits(data, at);
+    }
+
+    /// Whether this is a signed 64-bit integer.
+    public boolean isLong() {
+        return kind() == JsonKind.INTEGER && !isUnsigned();
     }
 
     /// Whether this is an integer above [Long#MAX_VALUE].
@@ -198,11 +199,6 @@ public final class JsonNode {
     /// Like [#deepEquals], but `1` equals `1.0`.
     public boolean deepEqualsByValue(JsonNode other) {
         return JsonComparison.areEqual(this, other, true);
-    }
-
-    /// Compares two numbers without rounding either.
-    public int compareNumber(JsonNode other) {
-        return JsonComparison.compareNumbers(this, other);
     }
 
     /// Compares two strings by their bytes, which is the order of their code points.

@@ -195,11 +195,12 @@ final class JsonDocumentTest {
 
     @Test
     void numbers_compare_without_rounding() {
-        assertThat(JsonNode.of((1L << 53) + 1).compareNumber(JsonNode.of(0x1p53)))
-                .isPositive();
-        assertThat(JsonNode.ofUnsigned(-1).compareNumber(JsonNode.of(0x1p64))).isNegative();
-        assertThat(JsonNode.ofUnsigned(Long.MIN_VALUE).compareNumber(JsonNode.of(Long.MAX_VALUE)))
-                .isPositive();
+        assertThat(JsonNode.of((1L << 53) + 1).deepEqualsByValue(JsonNode.of(0x1p53)))
+                .isFalse();
+        assertThat(store.input("18446744073709551615").node().deepEqualsByValue(JsonNode.of(0x1p64)))
+                .isFalse();
+        assertThat(store.input("9223372036854775808").node().deepEqualsByValue(JsonNode.of(0x1p63)))
+                .isTrue();
         assertThat(JsonNode.of(1).deepEquals(JsonNode.of(1.0))).isFalse();
         assertThat(JsonNode.of(1).deepEqualsByValue(JsonNode.of(1.0))).isTrue();
     }
