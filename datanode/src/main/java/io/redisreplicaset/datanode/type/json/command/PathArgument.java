@@ -102,6 +102,10 @@ final class PathArgument {
     /// @throws ErrorReply the path could match several values, or ends with an index that does not exist
     @Nullable
     JsonLocation newMember(JsonNode root) {
+        if (!path().isStatic() && in.client().isUpstream()) {
+            // valkey-json replicates a search that has found nothing, and an import forwards it unchanged.
+            return null;
+        }
         if (!path().isStatic()) {
             throw new ErrorReply("Err wrong static path");
         }

@@ -11,6 +11,7 @@ import io.redisreplicaset.datanode.type.json.path.PathBudget;
 import io.redisreplicaset.datanode.type.json.path.Segment;
 import io.redisreplicaset.datanode.type.json.store.JsonKind;
 import io.redisreplicaset.datanode.type.json.store.JsonNode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -58,10 +59,10 @@ final class DocumentRules {
                 return List.of(new Match(parent.location().member(name), JsonNode.NULL));
             }
         }
-        if (dialect.paths() == Paths.ALL) {
+        if (dialect.paths() == Paths.ALL && (path.isStatic() || !matches.isEmpty())) {
             return matches;
         }
-        refuseIf(matches.isEmpty(), "a path that matches nothing here");
+        refuseIf(matches.isEmpty() && !isSearchOfValkey(write, root), "a path that matches nothing here");
         int last = path.segments().size() - 1;
         if (!path.isStatic() && name != null && !(path.segments().get(last - 1) instanceof Segment.Descent)) {
             path.forEachInputOf(last, root, budget, parent -> {
@@ -72,6 +73,25 @@ final class DocumentRules {
             });
         }
         return matches;
+    }
+
+    /// Whether a write without matches is one whose wildcard or filter has found nothing. valkey-json replicates it,
+    /// and RedisJSON does not.
+    private boolean isSearchOfValkey(Write write, JsonNode root) {
+        JsonPath path = write.path();
+        if (!dialect.has(Trait.VALKEY) || write.verb() == Verb.MERGE || path.isStatic()) {
+            return false;
+        }
+        List<Segment> segments = path.segments();
+        if (segments.stream().anyMatch(Segment.Descent.class::isInstance)) {
+            return false;
+        }
+        if (path.lastName() == null) {
+            return true;
+        }
+        List<JsonNode> parents = new ArrayList<>();
+        path.forEachInputOf(segments.size() - 1, root, budget, parent -> !parents.add(parent));
+        return parents.isEmpty();
     }
 
     private void checkDelete(JsonNode root, List<Match> matches) {

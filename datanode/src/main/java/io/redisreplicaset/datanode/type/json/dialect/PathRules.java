@@ -29,7 +29,7 @@ final class PathRules {
     private static final String STATIC = "\\." + NAME + "|\\.?\\[(?:" + QUOTED + "|0|-?[1-9]\\d{0,8})]";
 
     private static final String COMPARISON =
-            "@\\.[A-Za-z_]\\w*+ ?(?:[=!<>]=|[<>]) ?(?:-?\\d{1,15}(?:\\.\\d{1,15})?|true|false|" + QUOTED + ")";
+            "@(?:\\.[A-Za-z_]\\w*+)? ?(?:[=!<>]=|[<>]) ?(?:-?\\d{1,15}(?:\\.\\d{1,15})?|true|false|" + QUOTED + ")";
 
     private static final String FILTER = "\\[\\?\\(" + COMPARISON + "(?:(?: ?&& ?" + COMPARISON + "){1,8}|(?: ?\\|\\| ?"
             + COMPARISON + "){1,8})?\\)]";
@@ -60,6 +60,16 @@ final class PathRules {
                     .lookingAt();
         }
         refuseIf(!fits, "a path of this form");
+        if (dialect.has(Dialect.Trait.PACKS_DOUBLES)) {
+            checkFilters(path.segments());
+        }
+        // valkey-json takes `[*][?(…)]` for one filter of the outer array.
+        List<Segment> segments = path.segments();
+        for (int i = 1; dialect.has(Dialect.Trait.VALKEY) && i < segments.size(); i++) {
+            refuseIf(
+                    segments.get(i - 1) instanceof Segment.Wildcard && segments.get(i) instanceof Segment.Filter,
+                    "a filter directly after a wildcard");
+        }
     }
 
     private static void checkFilters(List<Segment> segments) {
@@ -145,9 +155,11 @@ final class PathRules {
         } else if (condition instanceof Condition.AllOf all) {
             all.conditions().forEach(part -> checkTypes(part, element));
         } else if (condition
-                        instanceof Condition.Comparison(Operand.Query query, Operator operator, Operand.Literal literal)
-                && query.segments().getFirst() instanceof Segment.Name(byte[] name)) {
-            JsonNode value = element.member(name);
+                instanceof Condition.Comparison(Operand.Query query, Operator operator, Operand.Literal literal)) {
+            JsonNode value =
+                    !query.segments().isEmpty() && query.segments().getFirst() instanceof Segment.Name(byte[] name)
+                            ? element.member(name)
+                            : element;
             boolean agrees = value == null
                     ? element.kind() == JsonKind.OBJECT && operator != Operator.NOT_EQUAL
                     : areAlike(value, literal.value());

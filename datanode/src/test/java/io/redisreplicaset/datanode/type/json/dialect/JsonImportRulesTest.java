@@ -143,6 +143,18 @@ final class JsonImportRulesTest {
                 .isEmpty();
         assertThat(importing(module, ORDER, "JSON.DEL", "k", "$.items[?(@.id == 2 && @.qty > 1)]"))
                 .isEmpty();
+        assertThat(importing(module, "[\"a\",\"b\"]", "JSON.DEL", "k", "$[?(@==\"a\")]"))
+                .isEmpty();
+        assertThat(stored()).isEqualTo("[\"b\"]");
+    }
+
+    @Test
+    void a_search_that_valkey_replicates_without_a_match_changes_nothing_on_the_master_and_its_replicas() {
+        String[] write = {"JSON.SET", "k", "$.items[?(@.id==9)].qty", "0"};
+
+        assertThat(importing(VALKEY, ORDER, write)).isEmpty();
+        assertThat(apply(SourceServer.UNKNOWN, false, request(write))).isEmpty();
+        assertThat(stored()).isEqualTo(ORDER);
     }
 
     @ParameterizedTest
@@ -163,6 +175,9 @@ final class JsonImportRulesTest {
             ReJSON 20803 | NUMINCRBY k $.n 9223372036854775807      | overflow
             ReJSON 80800 | NUMINCRBY k $.v[0] 0.1                   | less precision
             ReJSON 80800 | DEL k $.v[?(@>0.1)]                      | less precision
+            ReJSON 80600 | DEL k $.v[?(@>0.1)]                      | less precision
+            json 999999  | DEL k $.l[?(@=="a")]                     | different types
+            json 999999  | DEL k $.*[?(@.id==1)]                    | after a wildcard
             ReJSON 81000 | SET k $.items[*].qty 0                   | a path of this form
             ReJSON 80800 | SET k                                    | number of arguments
             """)
