@@ -26,4 +26,17 @@ final class LeftBehindIT {
             }
         }
     }
+
+    @Test
+    void a_member_reads_the_recorded_state_records_of_format_5(@TempDir Path directory) throws IOException {
+        Path rdb = Files.createDirectory(directory.resolve("kv-0")).resolve("dump.rdb");
+        Files.copy(Path.of("src/test/resources/format-5/member/dump.rdb"), rdb);
+
+        try (MemberSet set = MemberSet.start(directory, 1);
+                Wire coordinator = set.node(0).coordinator()) {
+            assertThat(coordinator.callText("INFO", "replicaset")).contains("common_types:bloom,json");
+            set.elect(3, 0);
+            assertThat(set.node(0).status("leftBehind")).contains("search index 'items'");
+        }
+    }
 }
