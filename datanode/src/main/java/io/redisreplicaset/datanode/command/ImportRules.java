@@ -4,6 +4,7 @@ import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.SourceServer;
 import io.redisreplicaset.datanode.resp.Request;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Decides which of a data type's commands an import may apply. An external server replicates them verbatim, and may
@@ -20,6 +21,13 @@ public interface ImportRules {
     /// commands, so prefer to refuse here.
     default Optional<String> importRefusal(SourceServer source, Request request) {
         return Optional.empty();
+    }
+
+    /// The module for this type that a server usually has, by name. It stands in if the server cannot be asked.
+    ///
+    /// @param server without modules
+    default Map<String, SourceServer.Module> usualModule(SourceServer server) {
+        return Map.of();
     }
 
     /// The names of the source's settings that change the meaning of this type's commands. They are read with `CONFIG

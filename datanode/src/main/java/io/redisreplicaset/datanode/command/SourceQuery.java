@@ -44,6 +44,16 @@ public record SourceQuery(List<String> settings, boolean listsModules) {
         return new SourceQuery(List.copyOf(settings), listsModules);
     }
 
+    /// Describes a server that is known only by the version in its RDB. See [ImportRules#usualModule].
+    public static SourceServer assumed(boolean isValkey, String release, List<DataType> types) {
+        Optional<Integer> version = version(REDIS, "redis_version:" + release);
+        Product product = isValkey ? Product.VALKEY : version.isPresent() ? Product.REDIS : Product.UNKNOWN;
+        SourceServer bare = new SourceServer(product, version.orElse(0), Map.of(), Map.of());
+        Map<String, SourceServer.Module> modules = new HashMap<>();
+        types.forEach(type -> modules.putAll(type.usualModule(bare)));
+        return new SourceServer(product, bare.version(), modules, Map.of());
+    }
+
     /// See [ImportRules#settingMismatches].
     public static List<String> settingMismatches(SourceServer source, List<DataType> types) {
         return typesOf(source, types).stream()

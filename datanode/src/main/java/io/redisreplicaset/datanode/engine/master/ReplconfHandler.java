@@ -9,6 +9,7 @@ import io.redisreplicaset.datanode.replication.master.ArchiveFeed;
 import io.redisreplicaset.datanode.replication.master.CommitFeed;
 import io.redisreplicaset.datanode.replication.replica.HandshakeParameters;
 import io.redisreplicaset.datanode.text.Ascii;
+import io.redisreplicaset.datanode.value.ExtendedTypes;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -132,7 +133,16 @@ public final class ReplconfHandler {
                 }
             }
         }
-        in.reply().ok();
+        if (in.count() > 1 && in.is(1, Option.CAPA.word()) && isDataNodeWithTypes(peer)) {
+            in.reply().simple(HandshakeParameters.DATA_NODE_REPLY);
+        } else {
+            in.reply().ok();
+        }
+    }
+
+    private static boolean isDataNodeWithTypes(ReplicaPeer peer) {
+        return peer.isDataNode
+                && ExtendedTypes.all().stream().anyMatch(type -> peer.capabilities.contains(type.capability()));
     }
 
     private static String address(Invocation in, int index) {

@@ -1,14 +1,22 @@
 package io.redisreplicaset.datanode.engine.replica;
 
 import io.redisreplicaset.datanode.buffer.Chunks;
+import io.redisreplicaset.datanode.command.Command;
+import io.redisreplicaset.datanode.command.CommandTable;
+import io.redisreplicaset.datanode.command.DataType;
+import io.redisreplicaset.datanode.command.SourceQuery;
+import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.client.SourceServer;
 import io.redisreplicaset.datanode.engine.port.SetMembership;
 import io.redisreplicaset.datanode.engine.propagation.AofBuffer;
 import io.redisreplicaset.datanode.engine.propagation.ReplicationLineage;
+import io.redisreplicaset.datanode.engine.snapshot.RdbMetadata;
 import io.redisreplicaset.datanode.replication.PsyncRequest;
 import io.redisreplicaset.datanode.replication.ReplicationId;
 import io.redisreplicaset.datanode.replication.ReplicationStream;
 import io.redisreplicaset.datanode.replication.SnapshotFraming;
 import io.redisreplicaset.datanode.replication.replica.HandshakeParameters;
+import io.redisreplicaset.datanode.resp.Request;
 import java.util.Optional;
 
 /// Handles the data that a replica receives from its master, by appending it unchanged to the replica's own replication
@@ -21,6 +29,7 @@ public record ReplicaSink(
         ReplicationLineage lineage,
         SetMembership membership,
         UpstreamLoads loads,
+        CommandTable commands,
         Runnable idChanged)
         implements ReplicationSink {
 
@@ -69,9 +78,29 @@ public record ReplicaSink(
     public void resumed(Optional<ReplicationId> id) {
         if (id.isPresent()) {
             lineage.continuedUnder(id.get());
+            loads.forgetAuthor();
             idChanged.run();
         }
         lineage.createBacklogWithCurrentId();
+    }
+
+    /// A standalone node has no connection on which to ask another server for its modules, so it assumes the usual
+    /// ones.
+    @Override
+    public void streamStarted(Client upstream, boolean isDataNode) {
+        if (!isDataNode && !membership.isMember()) {
+            RdbMetadata author = loads.author();
+            upstream.importsFrom(SourceQuery.assumed(author.isValkey(), author.version(), commands.dataTypes()));
+        }
+    }
+
+    @Override
+    public Optional<String> commandRefusal(Client upstream, Request request) {
+        Optional<SourceServer> server = upstream.foreignSource();
+        Command command = server.isEmpty() ? null : commands.findByOriginalName(request);
+        return command != null && command.spec().extendedType() instanceof DataType type
+                ? type.importRefusal(server.orElseThrow(), request)
+                : Optional.empty();
     }
 
     @Override

@@ -61,6 +61,11 @@ public interface ReplicationSink {
     /// Called before it is applied.
     boolean mayContinueWith(String marker);
 
+    /// Called before the first command of a link.
+    ///
+    /// @param isDataNode whether the upstream said in the handshake that it is a data node
+    default void streamStarted(Client upstream, boolean isDataNode) {}
+
     /// Returns why a command must not be run or queued; empty if it may. A refusal counts as a failed command.
     default Optional<String> commandRefusal(Client upstream, Request request) {
         return Optional.empty();

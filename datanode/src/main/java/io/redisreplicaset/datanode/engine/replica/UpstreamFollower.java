@@ -222,6 +222,7 @@ public final class UpstreamFollower {
         Client client = new Client(clients.newId(), open, env.clock().unixMillis());
         client.kind(Client.Kind.UPSTREAM);
         clients.add(client);
+        sink.streamStarted(client, link.upstreamIsDataNode());
         stream = new UpstreamStream(env, stats, keyspace, reservations, applier, client, sink, membership);
     }
 

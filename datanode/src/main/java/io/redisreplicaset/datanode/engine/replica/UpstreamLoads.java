@@ -33,6 +33,8 @@ public final class UpstreamLoads {
     /// Whether a full sync could not be written to disk since the last one was loaded.
     private boolean hasDiskFailed;
 
+    private RdbMetadata author = RdbMetadata.NONE;
+
     /// @param stopReaders stops everything that reads the data or the replication stream, such as replicas
     public UpstreamLoads(
             Environment env,
@@ -56,6 +58,16 @@ public final class UpstreamLoads {
 
     public DisplacedCopies displaced() {
         return displaced;
+    }
+
+    /// The metadata of the last full sync, which names the server that writes the replication stream.
+    RdbMetadata author() {
+        return author;
+    }
+
+    /// Called when the stream continues under another replication ID, and so may come from another server.
+    void forgetAuthor() {
+        author = RdbMetadata.NONE;
     }
 
     /// Invalidates this node's replication position, so that neither it nor its replicas can resume from it.
@@ -90,7 +102,16 @@ public final class UpstreamLoads {
     UpstreamLoad begin(SnapshotFraming framing, Optional<ReplicationId> id, long offset) {
         var steps = new UpstreamTarget.MemberSteps(this::dataDropped, this::dataReplaced);
         UpstreamTarget target = new UpstreamTarget(
-                env.clock(), env.log(), dataset, lineage, stopReaders, membership, steps, id, offset);
+                env.clock(),
+                env.log(),
+                dataset,
+                lineage,
+                stopReaders,
+                membership,
+                steps,
+                facts -> author = facts,
+                id,
+                offset);
         long expectedBytes = expectedBytes(framing);
         if (membership.isMember()) {
             return new UpstreamMemberLoad(facts -> forMember(facts, target, expectedBytes));

@@ -229,6 +229,11 @@ final class UpstreamStream implements StreamReader.Applier {
             Optional<String> refusal = sink.commandRefusal(client, request);
             if (refusal.isPresent()) {
                 report(new UnappliedCommand(request.text(0), "ERR " + refusal.get()), ApplyError.Kind.REFUSED);
+                if (applyError == null) {
+                    // A writable replica's own writes cannot explain a refusal.
+                    applyError =
+                            new ApplyError("refused the command above, and needs a full sync", ApplyError.Kind.REFUSED);
+                }
             }
         }
     }

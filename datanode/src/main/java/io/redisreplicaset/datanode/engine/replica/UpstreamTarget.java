@@ -31,6 +31,7 @@ final class UpstreamTarget implements FullSyncListener {
     private final Runnable stopReaders;
     private final SetMembership membership;
     private final MemberSteps steps;
+    private final Consumer<RdbMetadata> loaded;
     private final Optional<ReplicationId> id;
     private final long offset;
     private boolean isHidden;
@@ -48,6 +49,7 @@ final class UpstreamTarget implements FullSyncListener {
             Runnable stopReaders,
             SetMembership membership,
             MemberSteps steps,
+            Consumer<RdbMetadata> loaded,
             Optional<ReplicationId> id,
             long offset) {
         this.clock = clock;
@@ -57,6 +59,7 @@ final class UpstreamTarget implements FullSyncListener {
         this.stopReaders = stopReaders;
         this.membership = membership;
         this.steps = steps;
+        this.loaded = loaded;
         this.id = id;
         this.offset = offset;
     }
@@ -101,6 +104,7 @@ final class UpstreamTarget implements FullSyncListener {
     public void onLoaded(RdbMetadata facts) {
         exitLoading();
         dataset.state().fullSyncCompleted();
+        loaded.accept(facts);
         int database = facts.position().map(ReplicationPosition::streamDatabase).orElse(0);
         if (id.isEmpty()) {
             lineage.replacedWithoutId();

@@ -156,7 +156,13 @@ public final class Replication
                 ports.loads(),
                 ports.disk());
         ReplicaSink intake = new ReplicaSink(
-                writePath.stream(), writePath.aofBuffer(), lineage, ports.membership(), loads, roster::dropAll);
+                writePath.stream(),
+                writePath.aofBuffer(),
+                lineage,
+                ports.membership(),
+                loads,
+                wiring.context().commands(),
+                roster::dropAll);
         UpstreamFollower follower = new UpstreamFollower(
                 env,
                 diagnostics.stats(),

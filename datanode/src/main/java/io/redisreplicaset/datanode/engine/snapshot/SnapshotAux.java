@@ -51,7 +51,8 @@ public final class SnapshotAux {
 
     /// The RDB metadata read so far.
     public RdbMetadata metadata() {
-        return new RdbMetadata(position(), marker(), release(), createdSeconds(), memoryBytes());
+        return new RdbMetadata(
+                position(), marker(), release(), values.containsKey(VALKEY_RELEASE), createdSeconds(), memoryBytes());
     }
 
     /// The digest that ends a backup.

@@ -34,6 +34,7 @@ public final class Handshake {
     private LinkEvent.RequesterRole requesterRole = LinkEvent.RequesterRole.REPLICA;
     private boolean isLoggedIn;
     private boolean upstreamIsMember;
+    private boolean upstreamIsDataNode;
     private boolean isOldProtocol;
     private boolean sendsVersion;
     private Optional<ReplicationId> announcedId = Optional.empty();
@@ -47,6 +48,11 @@ public final class Handshake {
     /// Whether the upstream identified itself as a member of this replica set.
     boolean upstreamIsMember() {
         return upstreamIsMember;
+    }
+
+    /// Whether the upstream identified itself as a data node with extended types.
+    boolean upstreamIsDataNode() {
+        return upstreamIsDataNode;
     }
 
     /// Whether the upstream lacks PSYNC, and so supports neither ACKs nor partial syncs.
@@ -112,6 +118,7 @@ public final class Handshake {
             }
             case AWAITING_CAPABILITIES -> {
                 logIfRejected("capa", text);
+                upstreamIsDataNode = text.equals("+" + HandshakeParameters.DATA_NODE_REPLY);
                 yield new Step.To(isLoggedIn ? LinkState.AWAITING_SET : sendVersionOrPsync());
             }
             case AWAITING_VERSION -> new Step.To(sendPsync());

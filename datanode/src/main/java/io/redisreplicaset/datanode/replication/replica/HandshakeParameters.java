@@ -30,6 +30,9 @@ public record HandshakeParameters(
     /// The REPLCONF capability for hash field TTLs. Other servers ignore it.
     public static final String FIELD_TTL_CAPABILITY = "hash-field-expiry";
 
+    /// A data node's reply to capabilities that show a data node with extended types. Other servers reply `OK`.
+    public static final String DATA_NODE_REPLY = "OK data-node";
+
     public HandshakeParameters {
         member = List.copyOf(member);
     }

@@ -79,6 +79,11 @@ public final class UpstreamLink {
         return handshake.upstreamIsMember();
     }
 
+    /// Whether the upstream identified itself as a data node with extended types.
+    public boolean upstreamIsDataNode() {
+        return handshake.upstreamIsDataNode();
+    }
+
     public boolean isOldProtocol() {
         return handshake.isOldProtocol();
     }

@@ -18,6 +18,7 @@ import io.redisreplicaset.datanode.value.extended.CommandSource;
 import io.redisreplicaset.datanode.value.extended.FieldSink;
 import io.redisreplicaset.datanode.value.extended.FieldSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// The data type `MBbloom--` of Redis's module `bf`.
@@ -106,6 +107,11 @@ public final class BloomType implements DataType {
     @Override
     public Optional<String> importRefusal(SourceServer source, Request request) {
         return SourceDefaults.refusal(source);
+    }
+
+    @Override
+    public Map<String, SourceServer.Module> usualModule(SourceServer server) {
+        return Map.of(MODULE, new SourceServer.Module(moduleVersion(), Optional.empty()));
     }
 
     @Override

@@ -17,14 +17,14 @@ import java.util.Optional;
 /// | a member's master or AOF | Redis's built-in ones, because only an import puts such commands there |
 /// | a standalone node's master or AOF | this node's directives, as in Redis |
 ///
-/// @param source the external server that has replicated the command, if any
+/// @param source the external server whose command an import applies, if any
 record FilterDefaults(Settings settings, boolean isReplicated, boolean isMember, Optional<SourceServer> source) {
     static FilterDefaults of(Invocation in) {
         return new FilterDefaults(
                 in.node().settings(),
                 in.client().isUpstream(),
                 in.node().membership().isMember(),
-                in.client().foreignSource());
+                in.client().foreignSource().filter(_ -> in.node().membership().isMember()));
     }
 
     static FilterDefaults ofClient(Settings settings) {

@@ -18,6 +18,7 @@ import io.redisreplicaset.datanode.value.ValueParts;
 import io.redisreplicaset.datanode.value.extended.CommandSource;
 import io.redisreplicaset.datanode.value.extended.FieldSink;
 import io.redisreplicaset.datanode.value.extended.FieldSource;
+import java.util.Map;
 import java.util.Optional;
 
 /// The data type `ReJSON-RL` of Redis's module `ReJSON`. It saves documents as text, which RedisJSON and valkey-json
@@ -91,5 +92,10 @@ public final class JsonType implements DataType {
     @Override
     public Optional<String> importRefusal(SourceServer source, Request request) {
         return JsonImportRules.refusal(source, request);
+    }
+
+    @Override
+    public Map<String, SourceServer.Module> usualModule(SourceServer server) {
+        return JsonImportRules.usualModule(server);
     }
 }

@@ -75,6 +75,7 @@ final class UpstreamStreamTest {
                 lineage,
                 membership,
                 loads,
+                node.commands(),
                 () -> {});
         return new UpstreamStream(
                 node.core.env(),

@@ -66,6 +66,7 @@ final class SetReplicationTest {
                                     node.core.memoryLimits().use(),
                                     node.core.clientState()),
                             new SnapshotDisk(new ManualDiskWorker(), Runnable::run, 1)),
+                    node.commands(),
                     () -> {}));
     private final SetReplication replication = new SetReplication(
             node.core.env().clock(),

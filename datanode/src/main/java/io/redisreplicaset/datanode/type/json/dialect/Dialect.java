@@ -34,8 +34,8 @@ record Dialect(Paths paths, Set<Trait> traits) {
 
     // The versions of RedisJSON at which something changed.
     private static final int V2_0 = 20_000;
-    private static final int V2_8 = 20_800;
-    private static final int V8_0 = 80_000;
+    static final int V2_8 = 20_800;
+    static final int V8_0 = 80_000;
     private static final int V8_2_1 = 80_201;
     private static final int V8_4_PREVIEW = 80_300;
     private static final int V8_8 = 80_800;

@@ -18,7 +18,21 @@ import java.util.Optional;
 public final class JsonImportRules {
     private static final String OVERLAP = "writes to one key that may depend on each other";
 
+    private static final int REDIS_7_4 = 70_400;
+
     private JsonImportRules() {}
+
+    /// Redis 8 includes the RedisJSON of its own version, and Redis Stack 7.4 has 2.8.
+    public static Map<String, SourceServer.Module> usualModule(SourceServer server) {
+        if (server.product() == SourceServer.Product.VALKEY) {
+            return Map.of("json", new SourceServer.Module(0, Optional.empty()));
+        }
+        if (server.version() < REDIS_7_4) {
+            return Map.of();
+        }
+        int version = server.version() < Dialect.V8_0 ? Dialect.V2_8 : server.version();
+        return Map.of("ReJSON", new SourceServer.Module(version, Optional.empty()));
+    }
 
     /// Returns why the request must not be applied, whatever the document holds.
     public static Optional<String> refusal(SourceServer source, Request request) {
