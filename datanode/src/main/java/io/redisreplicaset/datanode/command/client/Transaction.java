@@ -8,7 +8,7 @@ import io.redisreplicaset.datanode.command.spec.ElementSize;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.resp.Request;
 import java.util.ArrayList;
-import java.util.Iterator;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -16,12 +16,19 @@ import java.util.function.Consumer;
 /// The commands between MULTI and EXEC.
 public final class Transaction {
 
-    /// The heap for [#specs] is checked each time that it has grown by this many commands.
+    /// The heap for [#specs] is checked each time that it has grown by this many runs.
     private static final int SPECS_PER_CHECK = 1 << 16;
 
     private final BufferMemory memory;
     private final RequestQueue requests;
+
+    /// One for each run of the same command. A single write can replicate as a million such commands, and a full
+    /// replica or an AOF replay must not need heap for each.
     private final List<CommandSpec> specs = new ArrayList<>();
+
+    /// The commands that begin a run.
+    private final BitSet runStarts = new BitSet();
+
     private int size;
     private boolean isAborted;
     private long argumentBytes;
@@ -40,12 +47,19 @@ public final class Transaction {
     /// Queues a command to run at EXEC.
     ///
     /// @throws ErrorReply there is no memory for it
+    @SuppressWarnings("ReferenceEquality") // each command has one spec
     public void queue(CommandSpec spec, Request request) {
         if (!isAborted) {
-            reserveSpecs();
+            boolean startsRun = specs.isEmpty() || specs.getLast() != spec;
+            if (startsRun) {
+                reserveSpecs();
+            }
             requests.add(request);
             argumentBytes += request.argumentBytes();
-            specs.add(spec);
+            if (startsRun) {
+                specs.add(spec);
+                runStarts.set(size);
+            }
         }
         size++;
         anyOf |= spec.flagBits();
@@ -58,7 +72,7 @@ public final class Transaction {
     }
 
     private void reserveSpecs() {
-        if ((size + 1) % SPECS_PER_CHECK == 0 && !memory.reserveHeap((long) Long.BYTES * size)) {
+        if ((specs.size() + 1) % SPECS_PER_CHECK == 0 && !memory.reserveHeap((long) Long.BYTES * specs.size())) {
             throw ErrorReply.noMemory("the commands of this transaction");
         }
     }
@@ -94,6 +108,7 @@ public final class Transaction {
         return largestElementBytes;
     }
 
+    /// The queued commands, with only one of each run of the same command.
     public List<CommandSpec> specs() {
         return specs;
     }
@@ -118,8 +133,16 @@ public final class Transaction {
     }
 
     private Consumer<Request> withSpec(BiConsumer<CommandSpec, Request> visitor) {
-        Iterator<CommandSpec> next = specs.iterator();
-        return request -> visitor.accept(next.next(), request);
+        return new Consumer<>() {
+            private int index;
+            private int run = -1;
+
+            @Override
+            public void accept(Request request) {
+                run += runStarts.get(index++) ? 1 : 0;
+                visitor.accept(specs.get(run), request);
+            }
+        };
     }
 
     /// Whether a command failed to queue, which makes EXEC abort.

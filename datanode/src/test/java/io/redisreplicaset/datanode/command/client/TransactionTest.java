@@ -4,7 +4,9 @@ import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.redisreplicaset.datanode.buffer.BufferMemory;
 import io.redisreplicaset.datanode.buffer.CountingMemory;
+import io.redisreplicaset.datanode.buffer.SharedBytes;
 import io.redisreplicaset.datanode.command.spec.CommandFlag;
 import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
@@ -12,6 +14,7 @@ import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.resp.Request;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 final class TransactionTest {
@@ -25,6 +28,28 @@ final class TransactionTest {
             .spec();
 
     private final Transaction transaction = new Transaction(new QueryBufferBudget(10_000, new CountingMemory()));
+
+    @Test
+    void a_long_run_of_one_command_is_queued_without_free_heap() {
+        CountingMemory chunks = new CountingMemory();
+        Transaction effects = new Transaction(new QueryBufferBudget(Long.MAX_VALUE, new BufferMemory() {
+            @Override
+            public @Nullable SharedBytes store(byte[] bytes, int offset, int length) {
+                return chunks.store(bytes, offset, length);
+            }
+
+            @Override
+            public boolean reserveHeap(long bytes) {
+                return false;
+            }
+        }));
+
+        for (int i = 0; i < 70_000; i++) {
+            effects.queue(SET, Request.of("set", "k", "v"));
+        }
+
+        assertThat(effects.size()).isEqualTo(70_000);
+    }
 
     @Test
     void commands_of_any_size_leave_the_heap_and_come_back_in_order() {

@@ -50,22 +50,24 @@ final class JsonWrite implements AutoCloseable {
     record Factory(ExtendedType type, JsonCodec codec) {
         /// @param event the keyspace notification for each changed key
         CommandHandler handler(String event, BiConsumer<Invocation, JsonWrite> plan) {
-            return in -> {
-                JsonImportRules.checkDocuments(in);
-                try (JsonWrite write = new JsonWrite(this, in)) {
-                    try {
-                        plan.accept(in, write);
-                    } catch (ErrorReply failed) {
-                        if (write.commitsOnError) {
-                            write.commit(event);
-                        }
-                        throw failed;
+            return in -> run(in, event, plan);
+        }
+
+        private void run(Invocation in, String event, BiConsumer<Invocation, JsonWrite> plan) {
+            JsonImportRules.checkDocuments(in);
+            try (JsonWrite write = new JsonWrite(this, in)) {
+                try {
+                    plan.accept(in, write);
+                } catch (ErrorReply failed) {
+                    if (write.commitsOnError) {
+                        write.commit(event);
                     }
-                    write.commit(event);
-                } catch (InvalidJsonException beyondLimit) {
-                    throw new ErrorReply("ERR " + beyondLimit.getMessage());
+                    throw failed;
                 }
-            };
+                write.commit(event);
+            } catch (InvalidJsonException beyondLimit) {
+                throw new ErrorReply("ERR " + beyondLimit.getMessage());
+            }
         }
     }
 

@@ -5,6 +5,7 @@ import static io.redisreplicaset.datanode.type.json.dialect.Disagreement.refuseI
 import io.redisreplicaset.datanode.text.Ascii;
 import io.redisreplicaset.datanode.type.json.dialect.Dialect.Trait;
 import io.redisreplicaset.datanode.type.json.path.Match;
+import io.redisreplicaset.datanode.type.json.path.MatchViews;
 import io.redisreplicaset.datanode.type.json.store.JsonLocation;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -45,10 +46,8 @@ final class LocationRules {
     }
 
     private static void checkPrefixes(List<Match> matches) {
-        List<JsonLocation> sorted = matches.stream()
-                .map(Match::location)
-                .sorted((a, b) -> Arrays.compare(a.steps(), b.steps(), BY_TEXT))
-                .toList();
+        List<JsonLocation> sorted =
+                MatchViews.sortedLocations(matches, (a, b) -> Arrays.compare(a.steps(), b.steps(), BY_TEXT));
         for (int i = 1; i < sorted.size(); i++) {
             JsonLocation first = sorted.get(i - 1);
             JsonLocation[] second = sorted.get(i).steps();

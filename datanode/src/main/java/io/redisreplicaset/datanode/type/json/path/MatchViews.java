@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.type.json.path;
 import io.redisreplicaset.datanode.type.json.store.JsonLocation;
 import java.util.AbstractList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
@@ -44,32 +45,37 @@ public final class MatchViews {
 
     /// Returns the indexes of the matches in [Match#EDIT_ORDER]. Repeats keep their order.
     public static int[] editOrder(List<Match> matches) {
-        // Reversed, the matches in arrays are mostly sorted already, and then take linear time.
-        int[] order = new int[matches.size()];
+        return indexesBy(Match.EDIT_ORDER, locations(matches));
+    }
+
+    public static List<JsonLocation> sortedLocations(List<Match> matches, Comparator<JsonLocation> comparator) {
+        int[] order = indexesBy(comparator, locations(matches));
+        return view(order.length, i -> matches.get(order[i]).location());
+    }
+
+    private static int[] indexesBy(Comparator<JsonLocation> comparator, List<JsonLocation> locations) {
+        // Reversed, the matches in arrays are mostly in edit order already, and then take linear time.
+        int[] order = new int[locations.size()];
         Arrays.setAll(order, i -> order.length - 1 - i);
-        sort(locations(matches), order, new int[order.length / 2], 0, order.length);
+        Comparator<Integer> byLocation = Comparator.comparing(locations::get, comparator);
+        sort(byLocation.thenComparing(Comparator.naturalOrder()), order, new int[order.length / 2], 0, order.length);
         return order;
     }
 
-    private static void sort(List<JsonLocation> locations, int[] order, int[] spare, int from, int to) {
+    private static void sort(Comparator<Integer> comparator, int[] order, int[] spare, int from, int to) {
         if (to - from < 2) {
             return;
         }
         int middle = from + (to - from) / 2;
-        sort(locations, order, spare, from, middle);
-        sort(locations, order, spare, middle, to);
-        if (precedes(locations, order[middle - 1], order[middle])) {
+        sort(comparator, order, spare, from, middle);
+        sort(comparator, order, spare, middle, to);
+        if (comparator.compare(order[middle - 1], order[middle]) < 0) {
             return;
         }
         System.arraycopy(order, from, spare, 0, middle - from);
         for (int left = 0, right = middle, next = from; next < right; next++) {
             order[next] =
-                    right == to || precedes(locations, spare[left], order[right]) ? spare[left++] : order[right++];
+                    right == to || comparator.compare(spare[left], order[right]) < 0 ? spare[left++] : order[right++];
         }
-    }
-
-    private static boolean precedes(List<JsonLocation> locations, int first, int second) {
-        int order = Match.EDIT_ORDER.compare(locations.get(first), locations.get(second));
-        return order == 0 ? first < second : order < 0;
     }
 }
