@@ -89,10 +89,13 @@ final class SourceDialect {
                         !latest.setting(now.getKey()).orElse(now.getValue()).equals(now.getValue()))) {
             doubt = Optional.of("its module settings have changed");
         }
+        // One of our own sets may have changed its master again since the link started, and is still our own.
+        boolean isStillOwn =
+                latest.product() == SourceServer.Product.OWN && server.product() == SourceServer.Product.OWN;
         latest = server;
         mayHaveModules = !server.modules().isEmpty();
         answer = Optional.of(new Answer(server, id));
-        if (followed.equals(Optional.of(id))) {
+        if (followed.equals(Optional.of(id)) || (isStillOwn && isAskedSinceLink)) {
             relink(server);
         }
         isAwaited &= !isAskedSinceLink && !followed.equals(Optional.of(id));

@@ -35,6 +35,10 @@ final class SimProcess implements ProcessExit {
 
     private static final String LOAD_LOG_PREFIX = SYNC_LOG_PREFIX + "Loading DB in memory";
 
+    /// A replicated command has failed, as a JSON edit does on other data. The full sync that follows would hide that
+    /// divergence from the digests.
+    private static final String DIVERGENCE_LOG_PREFIX = "== CRITICAL ==";
+
     /// The virtual time that an event-loop iteration takes.
     private static final long ITERATION_NANOS = 20 * MICROSECOND;
 
@@ -110,6 +114,11 @@ final class SimProcess implements ProcessExit {
             String portable = line.replace(pod.volume().root().toString(), "/data");
             trace.add(pod.name(), "log", PID.matcher(portable).replaceAll("PID"));
             LOGGED_EVENTS.forEach((start, event) -> trace.count(event, line.startsWith(start) ? 1 : 0));
+            if (line.startsWith(DIVERGENCE_LOG_PREFIX) && !line.contains("'OOM ")) {
+                time.after(0, () -> {
+                    throw new AssertionError(pod.name() + " has diverged: " + line);
+                });
+            }
             if (line.startsWith(SYNC_LOG_PREFIX)) {
                 isLoadingFullSync = line.startsWith(LOAD_LOG_PREFIX);
             }
