@@ -24,6 +24,7 @@ public final class EvictionDemand {
     private final Keyspace keyspace;
     private long wantedBytes;
     private boolean isExhausted;
+    private boolean hasEvictedForAllocation;
 
     EvictionDemand(MemoryUse use, Keyspace keyspace) {
         this.use = use;
@@ -33,6 +34,30 @@ public final class EvictionDemand {
     /// Whether a write that adds `bytes` to the data set must wait for eviction. If so, that is demanded.
     public boolean holds(long bytes) {
         return holds(bytes, 0);
+    }
+
+    /// Like [#holds], for a write that allocates all of `bytes` anew. It cannot use the fragmented memory that evicted
+    /// keys leave, so it then waits for one pass of defragmentation.
+    boolean holdsAllocation(long bytes) {
+        if (bytes < SnapshotThrottle.LARGE_BYTES || !use.evictsKeys()) {
+            return false;
+        }
+        use.measure();
+        if (holds(bytes, bytes)) {
+            hasEvictedForAllocation = true;
+            return true;
+        }
+        if (isFree(bytes)) {
+            hasEvictedForAllocation = false;
+            return false;
+        }
+        if (hasEvictedForAllocation) {
+            keyspace.memory().endExpendableSnapshot();
+            // A pass that began during the eviction misses the later keys, so another must follow it.
+            hasEvictedForAllocation = keyspace.isCompacting();
+            keyspace.beginCompaction(true);
+        }
+        return keyspace.isCompacting() && !keyspace.memory().hasSnapshot();
     }
 
     /// Returns the condition under which a large argument must wait before it is received. It also waits for

@@ -133,7 +133,7 @@ public final class WriteThrottle {
         // A write that can never fit is refused at once.
         return footprint.addedBytes() < use.maxBytes()
                 && (waitsForSnapshot(footprint.addedBytes() + footprint.copiedBytes())
-                        || demand.holds(footprint.addedBytes()));
+                        || demand.holdsAllocation(footprint.addedBytes()));
     }
 
     /// Whether a write of this size would wait. Unlike [#holds], this records no delay.

@@ -1,8 +1,14 @@
 package io.redisreplicaset.datanode.type.json;
 
+import io.redisreplicaset.datanode.buffer.SharedBytes;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.DataType;
+import io.redisreplicaset.datanode.command.WriteFootprint;
 import io.redisreplicaset.datanode.command.client.SourceServer;
+import io.redisreplicaset.datanode.command.spec.CommandFlag;
+import io.redisreplicaset.datanode.command.spec.CommandSpec;
+import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.keyspace.Database;
 import io.redisreplicaset.datanode.memory.DataReader;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.type.json.command.JsonCommands;
@@ -24,6 +30,9 @@ import java.util.Optional;
 /// The data type `ReJSON-RL` of Redis's module `ReJSON`. It saves documents as text, which RedisJSON and valkey-json
 /// both load.
 public final class JsonType implements DataType {
+    /// Most documents are smaller than their text. Short doubles and wide objects take up to about twice as much.
+    private static final int STORED_BYTES_PER_TEXT_BYTE = 2;
+
     @Override
     public int code() {
         return JsonDocument.CODE;
@@ -62,6 +71,14 @@ public final class JsonType implements DataType {
     @Override
     public void register(CommandTable table) {
         JsonCommands.register(table, this);
+    }
+
+    @Override
+    public WriteFootprint footprint(Settings settings, Database database, CommandSpec spec, Request request) {
+        long textBytes = request.argumentBytes();
+        return textBytes >= SharedBytes.MIN_BYTES && spec.has(CommandFlag.DENYOOM)
+                ? new WriteFootprint(STORED_BYTES_PER_TEXT_BYTE * textBytes, 0)
+                : WriteFootprint.NONE;
     }
 
     @Override

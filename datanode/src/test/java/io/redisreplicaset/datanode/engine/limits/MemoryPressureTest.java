@@ -127,6 +127,44 @@ final class MemoryPressureTest {
         assertThat(memory.hasSnapshot()).isFalse();
     }
 
+    /// As in a small pod, the data may grow only a little beyond `maxmemory`.
+    private void fillCache() {
+        long all = 100L * MIB;
+        node.core.memoryLimits().use().budget(new MemoryBudget(all, false, all, all, 66L * MIB, 60L * MIB, 60L * MIB));
+        writer.send("CONFIG SET maxmemory-policy allkeys-random maxmemory 60mb");
+        for (int i = 0; i < 12_000; i++) {
+            writer.send("SETRANGE key" + i + " 4000 x");
+            node.takePropagated();
+        }
+    }
+
+    private String replyAfterWaiting(String... request) {
+        String reply = writer.send(request);
+        for (int i = 0; i < 1000 && reply.isEmpty(); i++) {
+            node.advanceTime(1);
+            reply = writer.received();
+        }
+        return reply;
+    }
+
+    @Test
+    void a_bloom_filter_waits_until_the_memory_of_the_keys_evicted_for_it_is_defragmented() {
+        fillCache();
+        liveBytes = 25 * MIB;
+
+        assertThat(replyAfterWaiting("BF.RESERVE", "filter", "0.01", "22000000"))
+                .isEqualTo("+OK");
+    }
+
+    @Test
+    void keys_are_evicted_for_a_json_document_that_is_larger_than_its_text() {
+        fillCache();
+        liveBytes = 10 * MIB;
+
+        assertThat(replyAfterWaiting("JSON.SET", "k", "$", "[" + "1e-7,".repeat(3_000_000) + "0]"))
+                .isEqualTo("+OK");
+    }
+
     @Test
     void a_client_is_evicted_to_make_room_for_replication_but_not_for_the_request_of_another_client() {
         liveBytes = 60 * MIB;

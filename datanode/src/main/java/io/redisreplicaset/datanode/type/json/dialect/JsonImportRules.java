@@ -84,7 +84,9 @@ public final class JsonImportRules {
                 Disagreement.refuseIf(
                         writes.size() > 1 && (document == null || !write.path().isStatic()), OVERLAP);
                 if (document != null) {
-                    targets.addAll(rules.check(write, document.node()));
+                    List<Match> matches = rules.check(write, document.node());
+                    // Only static paths are compared, so this copies at most one match.
+                    targets.addAll(writes.size() > 1 ? matches : List.of());
                 }
             }
             // Redis resolves all paths of JSON.MSET first, and valkey-json each after the writes before it.
