@@ -61,6 +61,41 @@ final class BestCopyIT {
     }
 
     @Test
+    void a_member_whose_base_has_no_position_keeps_its_files_and_gets_a_full_sync() throws IOException {
+        try (Server other = Program.NODE.start(directory, "other", "--appendonly", "yes");
+                Wire client = other.wire()) {
+            assertThat(client.callText("SET", "foreign", "value")).isEqualTo("OK");
+            assertThat(client.callText("SAVE")).isEqualTo("OK");
+        }
+        try (MemberSet set = MemberSet.start(directory, 1)) {
+            set.elect(1, 0);
+            set.node(0).await("writesOpen", "1");
+            try (Wire client = set.node(0).client()) {
+                assertThat(client.callText("SET", "far", "v".repeat(5_000))).isEqualTo("OK");
+            }
+            Member replica = addReplica(set, "--appendonly", "yes");
+            replica.process().killAtOnce();
+            Path files = directory.resolve(replica.name());
+            try (var bases = Files.newDirectoryStream(files.resolve("appendonlydir"), "*.base.rdb")) {
+                for (Path base : bases) {
+                    Files.write(base, Files.readAllBytes(directory.resolve("other/dump.rdb")));
+                }
+            }
+
+            replica.startAgain();
+            replica.process().awaitLog("Kept the files in displaced-0-0.aof");
+            replica.follow(1, set.node(0));
+
+            replica.await("synced", "1");
+            try (Wire client = replica.client()) {
+                assertThat(client.callText("GET", "saved")).isEqualTo("value");
+                assertThat(client.callText("EXISTS", "foreign")).isEqualTo("0");
+            }
+            assertThat(files.resolve("displaced-0-0.aof")).isNotEmptyDirectory();
+        }
+    }
+
+    @Test
     void a_standalone_server_loads_the_aof_that_a_loss_has_displaced() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 1)) {
             set.elect(1, 0);

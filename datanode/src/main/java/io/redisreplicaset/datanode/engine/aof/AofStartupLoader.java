@@ -56,6 +56,7 @@ public final class AofStartupLoader implements EventLoopTask {
     private RdbMetadata metadata = RdbMetadata.NONE;
     private boolean wasDamaged;
     private boolean isKnownComplete;
+    private boolean hasKeptFiles;
     private long beganNanos;
     private final LoadBackoff backoff = new LoadBackoff();
     private final MemoryPeak peak = new MemoryPeak();
@@ -91,6 +92,11 @@ public final class AofStartupLoader implements EventLoopTask {
     /// Whether the AOF guarantees that it contains every write that this node has acknowledged.
     public boolean isKnownComplete() {
         return isKnownComplete;
+    }
+
+    /// Whether the loaded files prove no position and were kept aside, so that a full sync may replace their data.
+    public boolean hasKeptFiles() {
+        return hasKeptFiles;
     }
 
     /// Starts loading, with the same contract as [RdbStartupLoader#begin].
@@ -177,6 +183,7 @@ public final class AofStartupLoader implements EventLoopTask {
         AofDirectory directory = file.writer.directory();
         try {
             file.ports.worker().await(() -> kept.add(directory.keepWithoutPosition()));
+            hasKeptFiles = true;
             env.log().warning("Kept the files in " + kept.getFirst().name());
         } catch (IOException refused) {
             env.log().warning("The files cannot be kept: " + DiskErrorText.of(refused));

@@ -33,7 +33,7 @@ final class MemberHistory implements SetMembership, SourcePorts.Member {
     private final InternalPassword password;
     private final MemberMachine machine;
     private final BooleanSupplier mayDelayAcks;
-    private boolean beganWithBackup;
+    private boolean beganWithCopy;
 
     MemberHistory(
             Clock clock,
@@ -50,8 +50,8 @@ final class MemberHistory implements SetMembership, SourcePorts.Member {
         this.machine = machine;
     }
 
-    void beganWithBackup() {
-        beganWithBackup = true;
+    void beganWithCopy() {
+        beganWithCopy = true;
     }
 
     private ReplicaSide replica() {
@@ -103,10 +103,10 @@ final class MemberHistory implements SetMembership, SourcePorts.Member {
 
     @Override
     public Optional<ReplicaHello> hello() {
-        // If this node has nothing but a restored backup, report it as empty. Otherwise the master would refuse to
-        // overwrite that data with a full sync. This happens when a node is killed before its first save.
-        boolean isMereBackup = beganWithBackup && machine.membership().marker().isEmpty();
-        return Optional.of(replica().hello(dataset.holdsData() && !isMereBackup));
+        // If this node has nothing but a restored backup, or an AOF that it has kept aside, report it as empty. Such
+        // data has no root epoch, so the master would otherwise refuse to overwrite it with a full sync.
+        boolean isMereCopy = beganWithCopy && machine.membership().marker().isEmpty();
+        return Optional.of(replica().hello(dataset.holdsData() && !isMereCopy));
     }
 
     @Override
