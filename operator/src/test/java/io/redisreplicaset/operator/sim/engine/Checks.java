@@ -59,6 +59,23 @@ final class Checks {
         extendedHistory.array().saved();
     }
 
+    /// Makes the member rewrite its AOF.
+    void awaitAofRewrite(Pod pod) {
+        probe.await(
+                pod.name() + " has not begun an AOF rewrite",
+                () -> !(probe.ask(pod.address(Pod.PORT), "BGREWRITEAOF") instanceof RespValue.Failure));
+        probe.await(pod.name() + " has not rewritten its AOF", () -> {
+            String info =
+                    probe.ask(pod.address(Pod.PORT), "INFO", "persistence").asText();
+            return info.contains("aof_rewrite_in_progress:0") && info.contains("aof_rewrite_scheduled:0");
+        });
+    }
+
+    /// Stops the JSON and Bloom writes until the end of the next [#awaitRecovery].
+    void pauseExtendedWrites() {
+        extendedWriter.pause(true);
+    }
+
     /// Makes a master that is cut off save a write, which the next recovery must account for.
     void saveLonelyWrite(Pod master) {
         lonelyWrite = LonelyWrite.save(world, master, cluster.record().masterEpoch(), history.newElement());

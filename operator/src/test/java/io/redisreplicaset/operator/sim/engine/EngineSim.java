@@ -43,5 +43,9 @@ final class EngineSim {
             rounds.run(round);
             checks.awaitRecovery(clients);
         }
+        if (world.scenario().appendOnly()) {
+            rounds.damageRewrittenAof();
+            checks.awaitRecovery(clients);
+        }
     }
 }

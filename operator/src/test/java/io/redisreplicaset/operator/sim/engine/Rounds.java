@@ -54,6 +54,18 @@ final class Rounds {
         faults.heal();
     }
 
+    /// Damages a replica's AOF that has most of the data in its base. A JSON write fails if its key is missing, which
+    /// would reveal damage that the loader has overlooked. So that writer pauses until the set has recovered.
+    void damageRewrittenAof() {
+        Pod replica = anyReplica();
+        checks.pauseExtendedWrites();
+        checks.awaitAofRewrite(replica);
+        damage.remember(replica);
+        time.runFor(time.between(0, 200 * MS));
+        damage.inflict(replica);
+        faults.heal();
+    }
+
     private List<Runnable> aimedRounds() {
         return switch (world.scenario().limits()) {
             case AMPLE ->

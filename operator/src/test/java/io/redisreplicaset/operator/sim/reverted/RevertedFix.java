@@ -35,6 +35,7 @@ record RevertedFix(String fault, Simulation simulation, String symptom, List<Sou
                     ENGINE,
                     "digests differ|lost write",
                     new SourceEdit("datanode.engine.aof.AofContinuity", "hasGap |= gap.isPresent();", ""),
+                    new SourceEdit("datanode.engine.aof.AofContinuity", "unprovenBase = rdbWithoutPosition;", ""),
                     new SourceEdit("datanode.engine.aof.AofContinuity", "return gap;", "return Optional.empty();")),
             new RevertedFix(
                     "a restarted master serves stale linearizable reads",
