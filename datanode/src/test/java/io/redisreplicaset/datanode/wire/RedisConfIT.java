@@ -39,6 +39,10 @@ final class RedisConfIT {
             "repl-outside-types",
             "transport");
 
+    /// The defaults of Redis 8.8's Bloom module, which the compared server lacks.
+    private static final Map<String, String> OF_BLOOM_MODULE =
+            Map.of("bf-error-rate", "0.01", "bf-expansion-factor", "2", "bf-initial-size", "100");
+
     /// The `redis.conf` from the Debian package.
     private static final Path STOCK = Path.of("/etc/redis/redis.conf");
 
@@ -78,7 +82,8 @@ final class RedisConfIT {
     void every_directive_has_the_default_that_redis_gives_it() throws IOException {
         try (Server redis = PeerServer.redis("7.4", directory);
                 Server node = Program.NODE.start(directory, "node")) {
-            Map<String, String> expected = directives(redis);
+            Map<String, String> expected = new TreeMap<>(directives(redis));
+            expected.putAll(OF_BLOOM_MODULE);
             Map<String, String> found = directives(node);
             found.keySet().removeIf(name -> name.startsWith("replicaset-"));
 

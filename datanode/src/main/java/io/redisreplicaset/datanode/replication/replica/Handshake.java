@@ -158,7 +158,7 @@ public final class Handshake {
         if (!isAlive) {
             return new Step.Failed("MASTER answered PING with '" + text + "'");
         }
-        actions.add(new LinkAction.Send(parameters.toPlainServer()));
+        actions.add(new LinkAction.Send(parameters.toPlainServer(text.startsWith("-NOAUTH"))));
         return new Step.To(parameters.needsAuth() ? LinkState.AWAITING_AUTH : LinkState.AWAITING_PORT);
     }
 

@@ -52,7 +52,7 @@ public record HandshakeParameters(
     /// completes this node's login. Each command gets a one-line reply.
     List<LinkCommand> toMember(LinkCommand proof) {
         List<LinkCommand> commands = new ArrayList<>(List.of(proof));
-        addDescription(commands, "capa", CommitNotice.CAPABILITY);
+        addDescription(commands, types, "capa", CommitNotice.CAPABILITY);
         List<String> words = new ArrayList<>(List.of("REPLCONF", "replicaset"));
         words.addAll(member);
         commands.add(new LinkCommand(words));
@@ -60,23 +60,27 @@ public record HandshakeParameters(
     }
 
     /// The commands to send to a standalone server after PING, in order. Each gets a one-line reply.
-    List<LinkCommand> toPlainServer() {
+    ///
+    /// @param wantsAuth whether it answered PING with `-NOAUTH`
+    List<LinkCommand> toPlainServer(boolean wantsAuth) {
         List<LinkCommand> commands = new ArrayList<>();
         if (needsAuth()) {
             commands.add(user.isEmpty() ? LinkCommand.of("AUTH", password) : LinkCommand.of("AUTH", user, password));
         }
-        addDescription(commands);
+        // A server closes an unauthenticated connection that sends more than ten arguments. Without a password the
+        // handshake fails anyway, and it should get as far as the `-NOAUTH` that tells the user why.
+        addDescription(commands, wantsAuth && !needsAuth() ? Capabilities.NONE : types);
         return commands;
     }
 
-    private void addDescription(List<LinkCommand> commands, String... moreCapabilities) {
+    private void addDescription(List<LinkCommand> commands, Capabilities announced, String... moreCapabilities) {
         commands.add(LinkCommand.of("REPLCONF", "listening-port", Integer.toString(listeningPort)));
         if (!announcedAddress.isEmpty()) {
             commands.add(LinkCommand.of("REPLCONF", "ip-address", announcedAddress));
         }
         List<String> words =
                 new ArrayList<>(List.of("REPLCONF", "capa", "eof", "capa", "psync2", "capa", FIELD_TTL_CAPABILITY));
-        types.names().forEach(type -> words.addAll(List.of("capa", type)));
+        announced.names().forEach(type -> words.addAll(List.of("capa", type)));
         words.addAll(List.of(moreCapabilities));
         commands.add(new LinkCommand(words));
     }
