@@ -1,6 +1,5 @@
 package io.redisreplicaset.datanode.command;
 
-import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.SourceServer;
 import io.redisreplicaset.datanode.resp.Request;
 import java.util.List;

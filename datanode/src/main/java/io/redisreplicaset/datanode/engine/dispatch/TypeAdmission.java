@@ -6,7 +6,6 @@ import io.redisreplicaset.datanode.command.client.Transaction;
 import io.redisreplicaset.datanode.command.spec.CommandFlag;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
-import io.redisreplicaset.datanode.engine.port.DataGate;
 import io.redisreplicaset.datanode.engine.port.ServerState;
 import io.redisreplicaset.datanode.persistence.rdb.DumpPayload;
 import io.redisreplicaset.datanode.resp.Request;

@@ -3,7 +3,6 @@ package io.redisreplicaset.datanode.engine.source;
 import io.redisreplicaset.datanode.command.Command;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.DataType;
-import io.redisreplicaset.datanode.command.ImportRules;
 import io.redisreplicaset.datanode.command.SourceQuery;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.SourceServer;

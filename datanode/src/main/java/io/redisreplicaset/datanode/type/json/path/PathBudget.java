@@ -2,7 +2,6 @@ package io.redisreplicaset.datanode.type.json.path;
 
 import io.redisreplicaset.datanode.command.HeapBudget;
 import io.redisreplicaset.datanode.command.Invocation;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.type.json.store.JsonNode;
 import org.jspecify.annotations.Nullable;
 
