@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.type.bloom;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +46,11 @@ final class Insertion {
     static List<Outcome> run(Invocation in, BloomFilter filter, int firstItem) {
         Insertion insertion = new Insertion(in, filter, firstItem);
         try {
-            insertion.prepare();
+            long missing = insertion.countMissing();
+            if (missing == 0) {
+                return Collections.nCopies(in.count() - firstItem, Outcome.PRESENT);
+            }
+            insertion.prepare(missing);
             return insertion.apply();
         } finally {
             if (insertion.spare != null) {
@@ -54,13 +59,18 @@ final class Insertion {
         }
     }
 
-    private void prepare() {
+    private long countMissing() {
         FilterReader reader = filter.reader();
         long missing = 0;
         for (int i = firstItem; i < in.count(); i++) {
             in.spend(reader.count());
             missing += reader.contains(ItemHash.of(in.request(), i)) ? 0 : 1;
         }
+        return missing;
+    }
+
+    private void prepare(long missing) {
+        FilterReader reader = filter.reader();
         List<FilterHeader.SubFilter> growth = growthFor(reader, missing);
         int hashes = growth.isEmpty()
                 ? reader.hashes(reader.count() - 1)

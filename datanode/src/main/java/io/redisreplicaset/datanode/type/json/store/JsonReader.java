@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.type.json.store;
 
+import io.redisreplicaset.datanode.text.DecimalText;
 import io.redisreplicaset.datanode.type.json.text.FloatPrecision;
 import io.redisreplicaset.datanode.type.json.text.JsonDecoder;
 import io.redisreplicaset.datanode.type.json.text.JsonSink;
@@ -33,12 +34,27 @@ public final class JsonReader {
         JsonBuilder target = builder;
         try {
             JsonSink sink = precision == null ? target : precision.roundingArrays(target);
-            decode(text, TextDecoder.ofRequest(sink, text.remaining()), progress);
+            if (!readInteger(text, sink)) {
+                decode(text, TextDecoder.ofRequest(sink, text.remaining()), progress);
+            }
             return target.build();
         } catch (RuntimeException failure) {
             target.discard();
             throw failure;
         }
+    }
+
+    /// Reads a text that is one plain integer, as most increments are. Creating a parser would cost far more.
+    private static boolean readInteger(ByteBuffer text, JsonSink sink) {
+        if (!text.hasArray()) {
+            return false;
+        }
+        int offset = text.arrayOffset() + text.position();
+        boolean isInteger = DecimalText.isLong(text.array(), offset, text.remaining());
+        if (isInteger) {
+            sink.integer(DecimalText.parse(text.array(), offset, text.remaining()));
+        }
+        return isInteger;
     }
 
     private static void decode(ByteBuffer text, JsonDecoder decoder, LongConsumer progress) {
