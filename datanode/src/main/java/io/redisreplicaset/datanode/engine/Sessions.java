@@ -171,7 +171,8 @@ public final class Sessions {
         if (!stores) {
             return Storage.NONE;
         }
-        return spec.acceptsOffHeapAt(index) ? Storage.AS_RECEIVED : Storage.COPIED;
+        // An extended type may read the argument off-heap, but stores it in a form of its own.
+        return spec.acceptsOffHeapAt(index) && spec.extendedType() == null ? Storage.AS_RECEIVED : Storage.COPIED;
     }
 
     public void log(String line) {

@@ -52,10 +52,7 @@ public final class EvictionDemand {
             return false;
         }
         if (hasEvictedForAllocation) {
-            keyspace.memory().endExpendableSnapshot();
-            // A pass that began during the eviction misses the later keys, so another must follow it.
-            hasEvictedForAllocation = keyspace.isCompacting();
-            keyspace.beginCompaction(true);
+            hasEvictedForAllocation = beginDefragmentation();
         }
         return keyspace.isCompacting() && !keyspace.memory().hasSnapshot();
     }
@@ -82,27 +79,60 @@ public final class EvictionDemand {
                     hasEvicted = true;
                     return true;
                 }
-                if (hasEvicted && !defragments && !isFree(freeBytes)) {
+                if (hasEvicted && !isFree(freeBytes)) {
                     defragments = true;
-                    memory.endExpendableSnapshot();
-                    keyspace.beginCompaction(true);
+                    hasEvicted = beginDefragmentation();
                 }
                 return defragments && keyspace.isCompacting() && !isFree(freeBytes);
             }
         };
     }
 
+    /// Returns whether a pass was already running. It misses the keys that were evicted since it began, so another must
+    /// follow it.
+    private boolean beginDefragmentation() {
+        keyspace.memory().endExpendableSnapshot();
+        boolean wasRunning = keyspace.isCompacting();
+        keyspace.beginCompaction(true);
+        return wasRunning;
+    }
+
+    /// @param bytes the space that the write needs below `maxmemory`
+    /// @param freeBytes the memory that the process must have free for it
     private boolean holds(long bytes, long freeBytes) {
-        boolean holds = bytes >= SnapshotThrottle.LARGE_BYTES
-                && bytes + SLACK_BYTES < use.maxBytes()
-                && !isExhausted
-                && use.isOverLimitWith(bytes)
-                && !(isBelowCeilingWith(bytes) && isFree(freeBytes))
-                && use.evictsKeys();
+        if (bytes < SnapshotThrottle.LARGE_BYTES
+                || bytes + SLACK_BYTES >= use.maxBytes()
+                || isExhausted
+                || !use.evictsKeys()) {
+            return false;
+        }
+        long needed = Math.max(bytes, spaceThatFrees(freeBytes, bytes));
+        boolean holds = use.isOverLimitWith(needed) && !(isBelowCeilingWith(bytes) && isFree(freeBytes));
         if (holds) {
-            wantedBytes = Math.max(wantedBytes, bytes + SLACK_BYTES);
+            wantedBytes = Math.max(wantedBytes, needed + SLACK_BYTES);
         }
         return holds;
+    }
+
+    /// The space below `maxmemory` at which `freeBytes` would be free after defragmentation. That can exceed the size
+    /// of a write, because the JVM grows into the memory above `maxmemory`.
+    ///
+    /// @return 0 if they are free already, or if a shortage of this size must have another cause than the keys
+    private long spaceThatFrees(long freeBytes, long writeBytes) {
+        if (freeBytes == 0 || shortageFor(freeBytes) <= 0) {
+            return 0;
+        }
+        use.process().shrink(false);
+        use.measure();
+        long space = use.bytesBelowLimit() + shortageFor(freeBytes);
+        long maxSpace = Math.max(writeBytes, freeBytes) + marginBytes() + 2 * SLACK_BYTES;
+        return space <= maxSpace && space + SLACK_BYTES < use.maxBytes() ? space : 0;
+    }
+
+    /// Sockets do not count, because closing clients frees them.
+    private long shortageFor(long freeBytes) {
+        long obtainable = use.freeBytes() + use.fragmentedBytes() + use.socketBytes();
+        return freeBytes + marginBytes() + SLACK_BYTES - obtainable;
     }
 
     private boolean isBelowCeilingWith(long bytes) {

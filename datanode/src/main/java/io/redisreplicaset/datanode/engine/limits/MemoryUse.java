@@ -215,6 +215,11 @@ public final class MemoryUse {
         return countedBytes() + moreBytes > maxBytes || memory.compactedBytes() + moreBytes > dataLimitBytes();
     }
 
+    /// The most that can be added before [#isOverLimit] is true; negative if it already is.
+    long bytesBelowLimit() {
+        return Math.min(maxBytes - countedBytes(), dataLimitBytes() - memory.compactedBytes());
+    }
+
     private long dataLimitBytes() {
         return Math.min(maxCompactedBytes, readableBytes() - budget.marginBytes());
     }
@@ -294,7 +299,7 @@ public final class MemoryUse {
         return fragmentedBytes() > freeBytes();
     }
 
-    private long fragmentedBytes() {
+    long fragmentedBytes() {
         return memory.takenBytes() - memory.compactedBytes() - memory.detachedBytes();
     }
 

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class MemoryPressureTest {
     private static final int MIB = 1 << 20;
@@ -154,6 +155,35 @@ final class MemoryPressureTest {
 
         assertThat(replyAfterWaiting("BF.RESERVE", "filter", "0.01", "22000000"))
                 .isEqualTo("+OK");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {30, 33, 36})
+    void a_cache_evicts_further_for_a_large_write_if_the_rest_of_the_process_has_grown(int liveMib) {
+        fillCache();
+        liveBytes = (long) liveMib * MIB;
+
+        assertThat(replyAfterWaiting("JSON.SET", "k", "$", '"' + "x".repeat(10 * MIB) + '"'))
+                .isEqualTo("+OK");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {30, 33, 36})
+    void a_large_upload_waits_until_its_copies_fit_beside_a_grown_process(int liveMib) {
+        fillCache();
+        liveBytes = (long) liveMib * MIB;
+        MemoryUse use = node.core.memoryLimits().use();
+        node.advanceTime(1);
+
+        assertThat(node.sessions.uploads().pauses(writer.client(), 10 * MIB, Storage.COPIED))
+                .isTrue();
+        for (int i = 0; i < 1000 && !writer.connection.isRead(); i++) {
+            node.advanceTime(1);
+        }
+
+        assertThat(use.freeBytes())
+                .isGreaterThanOrEqualTo(20L * MIB + use.budget().marginBytes());
+        assertThat(memory.compactedBytes()).isGreaterThan((70L - liveMib) * MIB);
     }
 
     @Test
