@@ -12,6 +12,7 @@ import java.util.Optional;
 /// @param settings the server's answers to `CONFIG GET`, for the settings that the data types ask for
 public record SourceServer(Product product, int version, Map<String, Module> modules, Map<String, String> settings) {
     public static final SourceServer UNKNOWN = new SourceServer(Product.UNKNOWN, 0, Map.of(), Map.of());
+    public static final SourceServer DATA_NODE = new SourceServer(Product.OWN, 0, Map.of(), Map.of());
 
     public enum Product {
         REDIS,

@@ -17,7 +17,8 @@ import java.util.Optional;
 /// Nothing is stored: each session asks the source, with every poll of its control connection. An answer counts only
 /// for the replication ID that came with it, and a source that restarts or fails over gets a new one. An unidentified
 /// source is safe but costs full syncs, so a new link waits for the answer, or for the control connection to fail. It
-/// does not wait if the last server had no modules.
+/// does not wait if the last server had no modules. One of our own data nodes identifies itself in the link's
+/// handshake.
 final class SourceDialect {
     /// Refused requests fill the source's ACL log, so they are repeated only after this many polls.
     private static final int POLLS_BETWEEN_REFUSALS = 60;
@@ -38,6 +39,8 @@ final class SourceDialect {
     private boolean mayHaveModules = true;
     private boolean isAwaited;
     private boolean isAskedSinceLink;
+    private boolean isLostSinceLink;
+    private boolean isLinkedToDataNode;
 
     /// Whether the current link has applied a command because of what [#linked] says.
     private boolean hasRelied;
@@ -58,7 +61,13 @@ final class SourceDialect {
         linked = current.map(Answer::server).orElse(SourceServer.UNKNOWN);
         isAwaited = current.isEmpty() && mayHaveModules;
         isAskedSinceLink = false;
+        isLostSinceLink = false;
         hasRelied = false;
+    }
+
+    /// Records whether the server of the current link has said in the handshake that it is a data node.
+    void streamStarted(boolean isDataNode) {
+        isLinkedToDataNode = isDataNode;
     }
 
     /// Whether the stream must wait for the next answer, which should be requested at once.
@@ -88,13 +97,10 @@ final class SourceDialect {
                         !latest.setting(now.getKey()).orElse(now.getValue()).equals(now.getValue()))) {
             doubt = Optional.of("its module settings have changed");
         }
-        // One of our own sets may have changed its master again since the link started, and is still our own.
-        boolean isStillOwn =
-                latest.product() == SourceServer.Product.OWN && server.product() == SourceServer.Product.OWN;
         latest = server;
         mayHaveModules = !server.modules().isEmpty();
         answer = Optional.of(new Answer(server, id));
-        if (followed.equals(Optional.of(id)) || (isStillOwn && isAskedSinceLink)) {
+        if (followed.equals(Optional.of(id))) {
             relink(server);
         }
         isAwaited &= !isAskedSinceLink && !followed.equals(Optional.of(id));
@@ -121,7 +127,9 @@ final class SourceDialect {
     /// The replication link keeps its server, since another one would need a new connection.
     void lost() {
         answer = Optional.empty();
-        isAwaited = false;
+        // The first connection that is lost may still have led to the former server, so the stream waits for one more.
+        isAwaited &= !isLostSinceLink;
+        isLostSinceLink = true;
         pollsUntilRetry = 0;
     }
 
@@ -145,8 +153,9 @@ final class SourceDialect {
 
     /// Returns why the source's command must not be applied. Otherwise lets its handler know the source.
     Optional<String> refusal(Client upstream, Request request) {
-        upstream.importsFrom(linked);
-        if (linked.product() == SourceServer.Product.OWN) {
+        SourceServer server = isLinkedToDataNode ? SourceServer.DATA_NODE : linked;
+        upstream.importsFrom(server);
+        if (server.product() == SourceServer.Product.OWN) {
             return Optional.empty();
         }
         Command command = commands.findByOriginalName(request);

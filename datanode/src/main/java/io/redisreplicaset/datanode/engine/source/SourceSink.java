@@ -236,6 +236,11 @@ final class SourceSink implements ReplicationSink {
     }
 
     @Override
+    public void streamStarted(Client upstream, boolean isDataNode) {
+        dialect.streamStarted(isDataNode);
+    }
+
+    @Override
     public boolean holdsStream() {
         return !isCurrent() || member.side().isPaused() || dialect.isAwaited();
     }

@@ -71,10 +71,15 @@ public final class FakeUpstream implements UpstreamConnection {
     ///
     /// @return the sync request
     public String completesHandshake() {
+        return completesHandshake("+OK");
+    }
+
+    /// Like [#completesHandshake()], with this reply to each REPLCONF.
+    public String completesHandshake(String reply) {
         opens();
         assertThat(takeRequests()).containsExactly("PING");
         sendsLines("+PONG");
-        takeRequests().forEach(_ -> sendsLines("+OK"));
+        takeRequests().forEach(_ -> sendsLines(reply));
         return String.join("\n", takeRequests());
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.engine.replica.FakeUpstream;
 import io.redisreplicaset.datanode.login.Seals;
+import io.redisreplicaset.datanode.replication.replica.HandshakeParameters;
 import io.redisreplicaset.datanode.server.WiredNode;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -107,6 +108,11 @@ final class ImportUnderTest {
     String acceptStream() {
         streamAttempt = node.upstreams.attempts().size() - 1;
         return stream().completesHandshake();
+    }
+
+    void acceptStreamAsDataNode() {
+        streamAttempt = node.upstreams.attempts().size() - 1;
+        stream().completesHandshake("+" + HandshakeParameters.DATA_NODE_REPLY);
     }
 
     /// Accepts the master's new control connection.

@@ -168,6 +168,34 @@ final class SourceDialectTest {
     }
 
     @Test
+    void the_stream_keeps_waiting_if_the_control_connection_to_the_former_master_ends_after_the_new_link() {
+        source.follow();
+        failOverTo(REDIS, "bf", 80800);
+        source.write("BF.ADD f a");
+
+        source.line().closes();
+        node.advance(600);
+        source.acceptControlConnection();
+        source.answer();
+
+        assertThat(node.ask("BF.EXISTS f a")).isEqualTo(":1");
+    }
+
+    @Test
+    void a_data_node_is_trusted_by_its_handshake_even_if_the_control_connection_cannot_identify_it() {
+        source.answers.put("INFO server", "-NOPERM no");
+        source.answers.put("INFO modules", "-NOPERM no");
+        source.follow();
+        source.stream().closes();
+        source.acceptStreamAsDataNode();
+        source.stream().sendsLines("+CONTINUE");
+
+        source.write("BF.ADD f a");
+
+        assertThat(node.ask("BF.EXISTS f a")).isEqualTo(":1");
+    }
+
+    @Test
     void a_new_session_identifies_the_source_again_without_a_full_sync() {
         source.follow();
         source.link(ImportUnderTest.ACCESS.replace("first", "second"));
