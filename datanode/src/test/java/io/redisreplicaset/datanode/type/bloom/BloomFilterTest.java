@@ -5,18 +5,13 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.engine.ClientUnderTest;
-import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
 import io.redisreplicaset.datanode.engine.limits.MemoryBudget;
-import io.redisreplicaset.datanode.engine.snapshot.InMemorySnapshotBlocks;
-import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoad;
-import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoads;
 import io.redisreplicaset.datanode.memory.CheckedMemory;
 import io.redisreplicaset.datanode.text.QuotedWords;
+import io.redisreplicaset.datanode.type.RecordedSnapshots;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -43,26 +38,9 @@ final class BloomFilterTest {
         return QuotedWords.split(quoted, 0, quoted.length).getFirst();
     }
 
-    private void load(String resource) throws IOException {
-        byte[] rdb;
-        try (InputStream in = Objects.requireNonNull(getClass().getResourceAsStream(resource))) {
-            rdb = in.readAllBytes();
-        }
-        EngineCore core = node.core;
-        SnapshotLoad load = new SnapshotLoads(
-                        core.env(), core.dataset(), core.memoryLimits().use(), core.clientState())
-                .load(
-                        SnapshotLoad.Mode.inPlace(rdb.length),
-                        new InMemorySnapshotBlocks(rdb, rdb.length, 100),
-                        new SnapshotLoad.Listener() {});
-        while (load.runSlice() == SnapshotLoad.State.LOADING) {
-            // All blocks are at hand.
-        }
-    }
-
     @Test
     void a_snapshot_of_redis_loads_with_the_same_false_positives_and_equals_filters_built_here() throws IOException {
-        load("/rdb/redis-8.8-bloom.rdb");
+        RecordedSnapshots.load(node, "/rdb/redis-8.8-bloom.rdb");
         client.send("BF.RESERVE grown-here 0.01 100");
         client.send("BF.MADD grown-here " + items("item:", 500));
         client.send("BF.INSERT fixed-here ERROR 0.001 CAPACITY 1000 NONSCALING ITEMS a b c");

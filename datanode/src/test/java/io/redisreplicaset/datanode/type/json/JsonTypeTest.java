@@ -4,14 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.redisreplicaset.datanode.engine.ClientUnderTest;
-import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
-import io.redisreplicaset.datanode.engine.snapshot.InMemorySnapshotBlocks;
-import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoad;
-import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoads;
 import io.redisreplicaset.datanode.memory.CheckedMemory;
 import io.redisreplicaset.datanode.structure.KeyHash;
 import io.redisreplicaset.datanode.text.Ascii;
+import io.redisreplicaset.datanode.type.RecordedSnapshots;
 import io.redisreplicaset.datanode.type.json.store.JsonDocument;
 import io.redisreplicaset.datanode.value.EncodingLimits;
 import io.redisreplicaset.datanode.value.ValueBuilder;
@@ -19,10 +16,8 @@ import io.redisreplicaset.datanode.value.ValueParts;
 import io.redisreplicaset.datanode.value.extended.InvalidValueException;
 import io.redisreplicaset.testing.TestSeed;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
-import java.util.Objects;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -52,21 +47,8 @@ final class JsonTypeTest {
     }
 
     private ClientUnderTest load(String resource) throws IOException {
-        byte[] rdb;
-        try (InputStream in = Objects.requireNonNull(getClass().getResourceAsStream(resource))) {
-            rdb = in.readAllBytes();
-        }
         EngineUnderTest node = EngineUnderTest.on(memory);
-        EngineCore core = node.core;
-        SnapshotLoad load = new SnapshotLoads(
-                        core.env(), core.dataset(), core.memoryLimits().use(), core.clientState())
-                .load(
-                        SnapshotLoad.Mode.inPlace(rdb.length),
-                        new InMemorySnapshotBlocks(rdb, rdb.length, 100),
-                        new SnapshotLoad.Listener() {});
-        while (load.runSlice() == SnapshotLoad.State.LOADING) {
-            // All blocks are at hand.
-        }
+        RecordedSnapshots.load(node, resource);
         return node.client();
     }
 
