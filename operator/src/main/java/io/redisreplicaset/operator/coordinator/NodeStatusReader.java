@@ -99,9 +99,7 @@ final class NodeStatusReader {
                 map.flag("shuttingDown", false),
                 (int) map.integer("priority", DEFAULT_PRIORITY),
                 map.has("peers") ? peers(map) : List.of(),
-                new NodeStatus.Certificates(
-                        map.text("tlsCertificate", ""),
-                        map.has("tlsAuthorities") ? map.texts("tlsAuthorities") : List.of()),
+                new NodeStatus.Certificates(map.text("tlsCertificate", ""), map.textsOrNone("tlsAuthorities")),
                 SourceReportReader.read(map),
                 timing(map),
                 new NodeStatus.Memory(
@@ -111,9 +109,7 @@ final class NodeStatusReader {
                         restoredKeys(map)),
                 activity(map),
                 Durability.ofDirective(map.text("durability", "")),
-                new RuntimeChanges(
-                        map.has("runtimeSettings") ? map.texts("runtimeSettings") : List.of(),
-                        map.has("runtimeUsers") ? map.texts("runtimeUsers") : List.of()),
+                new RuntimeChanges(map.textsOrNone("runtimeSettings"), map.textsOrNone("runtimeUsers")),
                 map.has("shard") ? OptionalInt.of((int) map.integer("shard")) : OptionalInt.empty(),
                 ReplicationReportReader.read(map),
                 cpu(map));
@@ -201,10 +197,8 @@ final class NodeStatusReader {
 
     private static NodeStatus.History history(StatusMap map) throws StatusMap.MissingField {
         NodeStatus.Marker marker = new NodeStatus.Marker(
-                map.integer("historyEpoch"),
-                map.integer("rootEpoch"),
-                map.has("voters") ? map.texts("voters") : List.of(),
-                (int) map.integer("writeQuorum", 0));
+                map.integer("historyEpoch"), map.integer("rootEpoch"), map.textsOrNone("voters"), (int)
+                        map.integer("writeQuorum", 0));
         return new NodeStatus.History(
                 marker, map.integer("offset"), map.flag("intact", false), map.flag("empty", false), loadedPercent(map));
     }

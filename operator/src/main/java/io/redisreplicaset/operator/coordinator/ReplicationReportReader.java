@@ -23,11 +23,7 @@ final class ReplicationReportReader {
                 map.has(FULL_SYNCS) ? fullSyncs(map) : List.of(),
                 backlog(map),
                 map.has(DISPLACED) ? displaced(map) : List.of(),
-                new DataTypes(textsOrNone(map, "types"), textsOrNone(map, "heldTypes")));
-    }
-
-    private static List<String> textsOrNone(StatusMap map, String name) throws StatusMap.MissingField {
-        return map.has(name) ? map.texts(name) : List.of();
+                new DataTypes(map.textsOrNone("types"), map.textsOrNone("heldTypes")));
     }
 
     private static List<ReplicationReport.DisplacedCopy> displaced(StatusMap map) throws StatusMap.MissingField {

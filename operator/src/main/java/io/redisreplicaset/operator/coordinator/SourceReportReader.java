@@ -49,7 +49,7 @@ final class SourceReportReader {
                 map.text("cutoverDone", ""),
                 map.has("cutoverReplid") ? map.text("cutoverReplid") + ":" + map.integer("cutoverOffset", 0) : "",
                 map.text("successorName", ""),
-                map.has("leftBehind") ? map.texts("leftBehind") : List.of());
+                map.textsOrNone("leftBehind"));
     }
 
     /// @param countsKeys false while the counts change with every replicated write

@@ -129,6 +129,11 @@ public final class StatusMap {
         return all;
     }
 
+    /// Like [#texts], for a field that may be absent.
+    public List<String> textsOrNone(String name) throws MissingField {
+        return has(name) ? texts(name) : List.of();
+    }
+
     /// Returns a field that is an array of arrays. The inner elements keep their RESP types.
     public List<List<RespReply>> rows(String name) throws MissingField {
         List<List<RespReply>> all = new ArrayList<>();

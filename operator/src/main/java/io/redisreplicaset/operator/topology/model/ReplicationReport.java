@@ -4,8 +4,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// What a data node reports about full syncs, its backlog and the data types that it can replicate. No failover
-/// decision depends on it.
+/// A data node's report of its full syncs, its backlog and the data types that it can replicate. No failover decision
+/// depends on it.
 ///
 /// @param fullSyncs the last full sync that this process served to each replica
 /// @param backlog empty for a release without a disk backlog
