@@ -34,4 +34,7 @@ public interface RuntimeStateControl {
 
     /// Notes what a replicated command of a search module has changed on its sender.
     void searchCommandSkipped(SearchCommand command, Invocation in);
+
+    /// Notes that a flush of this database drops search indexes on a server that has them.
+    void databaseFlushed(Invocation in, int database);
 }

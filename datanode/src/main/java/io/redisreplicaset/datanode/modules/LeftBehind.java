@@ -87,6 +87,15 @@ public final class LeftBehind {
         hasOverflowed |= other.hasOverflowed;
     }
 
+    /// Applies a `FLUSHDB`. RediSearch drops all its state, which belongs to database 0, and valkey-search drops the
+    /// indexes of that database.
+    public void flush(int database) {
+        remove(entry -> switch (entry.kind()) {
+            case INDEX, ALIAS, SYNONYMS, DICTIONARY -> entry.database() == database;
+            case UNREAD_SEARCH, AUX, KEY_METADATA -> false;
+        });
+    }
+
     void remove(Predicate<ModuleState> condition) {
         entries.removeIf(condition);
     }

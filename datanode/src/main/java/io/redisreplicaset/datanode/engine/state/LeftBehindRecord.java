@@ -37,6 +37,10 @@ public final class LeftBehindRecord {
                 request, database, state, added -> log.warning("Skipped in replicated commands: " + added.describe()));
     }
 
+    void flush(int database) {
+        state.flush(database);
+    }
+
     /// Applies a loaded RDB.
     ///
     /// @param found the state in its modules' records

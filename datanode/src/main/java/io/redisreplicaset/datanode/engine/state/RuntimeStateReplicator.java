@@ -339,6 +339,14 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
         in.propagateAnyway();
     }
 
+    @Override
+    public void databaseFlushed(Invocation in, int database) {
+        // In a cluster, valkey-search creates its indexes again.
+        if (!in.node().cluster().isEnabled()) {
+            leftBehind.flush(database);
+        }
+    }
+
     /// Writes the cached scripts and `notify-keyspace-events` as RDB aux fields. They can be large, so they must
     /// come last: a replica looks for the other aux fields only in the first 64 KiB.
     public void write(RdbWriter writer) {

@@ -71,6 +71,23 @@ final class LeftBehindImportTest {
         assertThat(source.acceptStream()).isEqualTo("PSYNC ? -1");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"FLUSHALL", "FLUSHDB"})
+    void a_flush_drops_the_search_state_of_database_0_also_on_a_replica(String flush) {
+        WiredNode replica = WiredNode.member(directory, "cache-1", "save \"\"");
+        WiredLinks links = new WiredLinks();
+        links.follow(replica, node, 1);
+        source.write("FT.ALIASADD current items", "FT.SYNUPDATE items 1 a b", "FT.DICTADD slang lol");
+        source.write("SELECT 2", "FT.CREATE other SCHEMA t TEXT", "SELECT 3", "FT.CREATE gone SCHEMA t TEXT");
+
+        source.write("FLUSHDB", "SELECT 0", flush);
+        links.carryAll();
+
+        assertLeftBehind("search index 'other' of database 2");
+        replica.promote(2);
+        assertLeftBehind(replica, "search index 'other' of database 2");
+    }
+
     @Test
     void a_promoted_replica_has_the_list_from_its_full_sync_and_from_the_stream() {
         WiredNode replica = WiredNode.member(directory, "cache-1", "save \"\"");

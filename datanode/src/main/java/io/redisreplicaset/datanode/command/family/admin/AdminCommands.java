@@ -143,6 +143,7 @@ public final class AdminCommands {
         in.node().watches().replaced(in.database(), null, in.nowMillis());
         in.node().invalidations().allChanged();
         in.changed(in.node().keyspace().clear(in.database()));
+        in.node().runtimeState().databaseFlushed(in, in.database().index());
         // Propagate even if the database was empty: replicas may have keys that this node lacks.
         in.propagateAnyway();
         in.reply().ok();
@@ -156,6 +157,8 @@ public final class AdminCommands {
         in.node().invalidations().allChanged();
         in.changed(in.node().keyspace().clear());
         in.node().snapshots().allRemoved();
+        // Only database 0 is certain: valkey-search may keep the indexes of the others.
+        in.node().runtimeState().databaseFlushed(in, 0);
         in.propagateAnyway();
         in.reply().ok();
     }
