@@ -2,6 +2,8 @@ package io.redisreplicaset.operator.plugin;
 
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.PodResource;
@@ -67,7 +69,24 @@ record NamedSet(KubernetesClient client, String namespace, String name) {
     ///
     /// @throws KubernetesClientException if the data node does not respond, or the user lacks permission
     Optional<String> metrics(String node) {
-        return Optional.ofNullable(client.raw(
-                "/api/v1/namespaces/" + namespace + "/pods/" + node + ":" + NodePorts.ADMIN + "/proxy/metrics"));
+        try {
+            return Optional.ofNullable(client.raw(
+                    "/api/v1/namespaces/" + namespace + "/pods/" + node + ":" + NodePorts.ADMIN + "/proxy/metrics"));
+        } catch (KubernetesClientException failed) {
+            // For a pod without an IP address, the API server's error is "address not allowed".
+            throw phase(node)
+                    .filter(phase -> !phase.equals("Running"))
+                    .map(phase -> new KubernetesClientException("its pod is " + phase))
+                    .orElse(failed);
+        }
+    }
+
+    /// Empty if the pod cannot be read.
+    private Optional<String> phase(String node) {
+        try {
+            return Optional.ofNullable(pod(node).get()).map(Pod::getStatus).map(PodStatus::getPhase);
+        } catch (KubernetesClientException _) {
+            return Optional.empty();
+        }
     }
 }

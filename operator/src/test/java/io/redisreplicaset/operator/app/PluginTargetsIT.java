@@ -96,6 +96,19 @@ final class PluginTargetsIT {
     }
 
     @Test
+    void the_status_says_that_a_pod_without_an_address_is_pending() {
+        create("RedisReplicaSet", "early", "{}", "{phase: Creating, nodes: [{name: early-0}]}");
+        SERVER.client()
+                .resource("---\n{apiVersion: v1, kind: Pod, metadata: {name: early-0, namespace: " + NAMESPACE
+                        + "}, spec: {containers: [{name: node, image: node}]}}")
+                .create();
+
+        assertThat(kubectl.run("status", "early").printed())
+                .contains("Cannot read the offset of early-0: its pod is Pending")
+                .doesNotContain("not allowed");
+    }
+
+    @Test
     void a_restart_that_an_older_operator_would_ignore_is_not_requested() {
         Kubectl.Result result = kubectl.run("restart", "orders", "--no-wait");
 
