@@ -38,6 +38,15 @@ public record SetRestore(
         Optional<NodeStatus> master) {
     private static final long MIB = 1 << 20;
 
+    /// Whether the set's restore is blocked for as long as this pod does not run.
+    public static boolean waitsFor(RedisReplicaSet set, Pod pod) {
+        return RestorePlan.isWanted(set)
+                && set.getStatus().rootEpoch() == 0
+                && pod.getMetadata()
+                        .getName()
+                        .equals(Names.node(set.getMetadata().getName(), RestoreContainer.ORDINAL));
+    }
+
     /// Returns the status with the `Restored` condition and the origin. Only for a set that has that condition or
     /// `spec.bootstrap`.
     ///

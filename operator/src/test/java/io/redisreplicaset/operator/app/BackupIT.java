@@ -131,6 +131,7 @@ final class BackupIT {
         await().atMost(TIMEOUT)
                 .untilAsserted(() ->
                         assertThat(condition(copy, ConditionType.RESTORED)).startsWith("TRUE"));
+        assertThat(copy.warnings()).noneMatch(warning -> warning.startsWith("NodeFailed of " + copy.name()));
         assertThat(condition(copy, ConditionType.RESTORED))
                 .contains("Restored from the backup " + backup.path() + " as of ")
                 .endsWith("with 1001 keys.");

@@ -14,6 +14,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.redisreplicaset.operator.api.ConditionStatus;
 import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.Phase;
+import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
@@ -158,6 +159,23 @@ record OperatedSet(KubernetesClient client, String namespace, String name) {
         return client.v1().events().inNamespace(namespace).list().getItems().stream()
                 .map(event -> event.getReason())
                 .collect(Collectors.toSet());
+    }
+
+    /// The namespace's Warning Events, as `Reason of object: message`.
+    List<String> warnings() {
+        return client.v1().events().inNamespace(namespace).withField("type", "Warning").list().getItems().stream()
+                .map(event ->
+                        event.getReason() + " of " + event.getInvolvedObject().getName() + ": " + event.getMessage())
+                .toList();
+    }
+
+    /// Fails if anything in the namespace has had a Warning Event.
+    ///
+    /// @param caused the reasons for which the test has given a cause
+    void assertNoWarnings(Reason... caused) {
+        assertThat(warnings())
+                .filteredOn(warning -> Stream.of(caused).noneMatch(reason -> warning.startsWith(reason.word() + " ")))
+                .isEmpty();
     }
 
     /// Returns the resourceVersion of every object that the operator may write.

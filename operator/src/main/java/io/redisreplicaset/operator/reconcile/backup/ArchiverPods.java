@@ -156,7 +156,7 @@ record ArchiverPods(OperatorEnvironment env, HasMetadata set) {
                         + PlainReason.of(failed);
             }
         }
-        return PodFailureReason.of(pod)
+        return PodFailureReason.worthWarning(pod, env.wallClock().instant())
                 .map(failure -> new Poll.Unavailable(failure.sentence(), false))
                 .orElse(new Poll.Unavailable(isNew ? name + " is starting" : why, isNew));
     }

@@ -107,7 +107,9 @@ public final class RestoreReconciler {
         }
         Optional<Pod> pod = firstPod(set);
         Optional<String> obstacle = waiting(plan(set, status))
-                .or(() -> pod.flatMap(PodFailureReason::of).map(NodeFailure::sentence));
+                .or(() -> pod.flatMap(first -> PodFailureReason.worthWarning(
+                                first, env.wallClock().instant()))
+                        .map(NodeFailure::sentence));
         SetRestore restore = new SetRestore(set, status, pod, obstacle, firstNode, master);
         RedisReplicaSetStatus next =
                 restore.describe(percent(restore), env.wallClock().instant());

@@ -11,10 +11,11 @@ import io.redisreplicaset.operator.desired.NodeContainer;
 import io.redisreplicaset.operator.desired.PodFields;
 import io.redisreplicaset.operator.desired.RestoreContainer;
 import io.redisreplicaset.operator.topology.model.NodeFailure;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,11 @@ public final class PodFailureReason {
             "Uncordon or add Kubernetes nodes, or change the set's resources, placement or StorageClass";
 
     private static final Pattern MISSING_PVC = Pattern.compile("persistentvolumeclaim \"([^\"]+)\" not found");
+
+    private static final String UNBOUND_PVC = "unbound immediate PersistentVolumeClaims";
+
+    /// How long a new pod may wait for its volume or a sidecar's readiness without a Warning.
+    static final Duration START_GRACE = Duration.ofMinutes(1);
 
     private PodFailureReason() {}
 
@@ -66,6 +72,28 @@ public final class PodFailureReason {
                         name + " " + why.sentence(), why.isRefusal(), why.isRefusal() || waitsToStart(status)));
     }
 
+    /// Like [#of], but without the waits that are part of an ordinary start.
+    public static Optional<NodeFailure> worthWarning(Pod pod, Instant now) {
+        return of(pod).filter(failure -> !isOrdinaryWait(pod, failure)
+                || !now.isBefore(
+                        Instant.parse(pod.getMetadata().getCreationTimestamp()).plus(START_GRACE)));
+    }
+
+    private static boolean isOrdinaryWait(Pod pod, NodeFailure failure) {
+        String name = pod.getMetadata().getName();
+        return PodFields.condition(pod, "PodScheduled", "False")
+                .map(unscheduled -> sentence(unscheduled.getMessage()))
+                .map(message ->
+                        message.contains(UNBOUND_PVC) || missingPvc(message).equals(Optional.of(Names.pvcOfPod(name))))
+                .orElseGet(() -> unreadySidecar(pod.getStatus())
+                        .filter(unready -> failure.sentence().endsWith(unready.sentence()))
+                        .isPresent());
+    }
+
+    private static Optional<String> missingPvc(String schedulerMessage) {
+        return MISSING_PVC.matcher(schedulerMessage).results().findFirst().map(match -> match.group(1));
+    }
+
     /// Whether the data node's container waits for scheduling, an image, an init container or a restart backoff.
     private static boolean waitsToStart(PodStatus status) {
         return node(status)
@@ -75,15 +103,12 @@ public final class PodFailureReason {
     }
 
     private static String whyUnscheduled(String pod, String message) {
-        Matcher missing = MISSING_PVC.matcher(message);
-        if (!missing.find()) {
-            return "cannot be scheduled: " + message + " " + SCHEDULING_REMEDY;
-        }
-        String pvc = missing.group(1);
-        return "waits for PVC " + pvc
-                + (pvc.equals(Names.pvcOfPod(pod))
-                        ? ", which the operator creates"
-                        : ". Create the PVC, or correct spec.podTemplate");
+        return missingPvc(message)
+                .map(pvc -> "waits for PVC " + pvc
+                        + (pvc.equals(Names.pvcOfPod(pod))
+                                ? ", which the operator creates"
+                                : ". Create the PVC, or correct spec.podTemplate"))
+                .orElse("cannot be scheduled: " + message + " " + SCHEDULING_REMEDY);
     }
 
     /// Reports a failure of the restore init container, which counts like a failure of the data node itself.

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.backup.SetRestore;
 import io.redisreplicaset.operator.desired.Labels;
 import io.redisreplicaset.operator.desired.LeftoverIsolation;
 import io.redisreplicaset.operator.desired.LimitRangeDefaults;
@@ -93,14 +94,20 @@ public final class PodReconciler {
     private void reportFailures(RedisReplicaSet set, List<Pod> present, Map<String, String> reportedFailures) {
         Map<String, String> now = new HashMap<>();
         for (Pod pod : present) {
-            PodFailureReason.of(pod).map(NodeFailure::sentence).ifPresent(failureMessage -> {
-                String uid = pod.getMetadata().getUid();
-                now.put(uid, failureMessage);
-                if (!failureMessage.equals(reportedFailures.get(uid))) {
-                    String node = pod.getMetadata().getName();
-                    env.emit(set, Reason.NODE_FAILED, failureMessage, node);
-                }
-            });
+            // RestoreBlocked reports this pod's failure.
+            if (SetRestore.waitsFor(set, pod)) {
+                continue;
+            }
+            PodFailureReason.worthWarning(pod, env.wallClock().instant())
+                    .map(NodeFailure::sentence)
+                    .ifPresent(failureMessage -> {
+                        String uid = pod.getMetadata().getUid();
+                        now.put(uid, failureMessage);
+                        if (!failureMessage.equals(reportedFailures.get(uid))) {
+                            String node = pod.getMetadata().getName();
+                            env.emit(set, Reason.NODE_FAILED, failureMessage, node);
+                        }
+                    });
         }
         reportedFailures.clear();
         reportedFailures.putAll(now);

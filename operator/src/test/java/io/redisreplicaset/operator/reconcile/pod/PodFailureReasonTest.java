@@ -8,6 +8,8 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.redisreplicaset.operator.reconcile.TestPods;
 import io.redisreplicaset.operator.topology.model.NodeFailure;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -152,6 +154,35 @@ final class PodFailureReasonTest {
         assertThat(failure(withoutPvc("logs")).orElseThrow()).endsWith("Create the PVC, or correct spec.podTemplate");
     }
 
+    @Test
+    void a_new_pod_may_wait_for_its_volume_without_a_warning_but_not_for_capacity_or_a_foreign_pvc() {
+        Pod unbound = withoutPvc("data-cache-1");
+        unbound.getStatus()
+                .getConditions()
+                .getFirst()
+                .setMessage("0/3 nodes are available: pod has unbound immediate PersistentVolumeClaims.");
+        Pod tooLarge = withoutPvc("data-cache-1");
+        tooLarge.getStatus().getConditions().getFirst().setMessage("0/3 nodes are available: 3 Insufficient memory.");
+
+        assertWarnsOnlyAfterGrace(unbound);
+        assertWarnsOnlyAfterGrace(withoutPvc("data-cache-1"));
+        assertThat(warningAtAge(tooLarge, Duration.ZERO)).isPresent();
+        assertThat(warningAtAge(withoutPvc("logs"), Duration.ZERO)).isPresent();
+        assertThat(warningAtAge(crashed("CrashLoopBackOff", 1, "Error", "no"), Duration.ZERO))
+                .isPresent();
+    }
+
+    private static void assertWarnsOnlyAfterGrace(Pod pod) {
+        assertThat(warningAtAge(pod, PodFailureReason.START_GRACE.minusSeconds(1)))
+                .isEmpty();
+        assertThat(warningAtAge(pod, PodFailureReason.START_GRACE)).isPresent();
+    }
+
+    private static Optional<NodeFailure> warningAtAge(Pod pod, Duration age) {
+        pod.getMetadata().setCreationTimestamp(Instant.EPOCH.toString());
+        return PodFailureReason.worthWarning(pod, Instant.EPOCH.plus(age));
+    }
+
     private static Pod withoutPvc(String name) {
         return new PodBuilder(TestPods.created("cache-1"))
                 .editStatus()
@@ -230,5 +261,6 @@ final class PodFailureReasonTest {
 
         assertThat(PodFailureReason.of(pod))
                 .contains(new NodeFailure("cache-1 has a container exporter that is not ready", false, false));
+        assertWarnsOnlyAfterGrace(pod);
     }
 }
