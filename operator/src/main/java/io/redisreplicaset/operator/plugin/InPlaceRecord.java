@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.redisreplicaset.operator.api.OriginKind;
 import io.redisreplicaset.operator.api.SourceState;
+import io.redisreplicaset.operator.source.DesiredSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -17,7 +18,7 @@ import java.util.stream.Collectors;
 /// @param request see [RestorePoint#identity]
 /// @param wayBack the backup from before the first change, and then those of later attempts
 record InPlaceRecord(String from, String request, List<String> wayBack) {
-    static final String ANNOTATION = RestoredSet.PREFIX + "in-place-restore";
+    static final String ANNOTATION = DesiredSource.IN_PLACE_RESTORE;
 
     private static final Pattern PLAIN_WORD = Pattern.compile("[\\w@%+=:,./-]+");
 

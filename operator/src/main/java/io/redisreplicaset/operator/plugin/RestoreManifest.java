@@ -18,6 +18,8 @@ import io.redisreplicaset.operator.api.PersistenceSpec;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
 import io.redisreplicaset.operator.api.RedisShardedSet;
+import io.redisreplicaset.operator.desired.DefaultResources;
+import io.redisreplicaset.operator.desired.EphemeralStorage;
 import io.redisreplicaset.operator.desired.Labels;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -94,12 +96,31 @@ final class RestoreManifest {
         PersistenceSpec persistence = original.subject().nodeSpec().persistence();
         if (persistence.autoGrow() != null) {
             grownSize(persistence, original.children(PersistentVolumeClaim.class))
-                    .ifPresent(size -> manifest.withObject(
-                                    original instanceof TargetSet.Sharded
-                                            ? "/spec/template/persistence"
-                                            : "/spec/persistence")
+                    .ifPresent(size -> nodeSpec(manifest, original)
+                            .withObjectProperty("persistence")
                             .put("size", size.toString()));
         }
+    }
+
+    /// Gives a new set the CPU and memory that the original requests by default. A set that starts with data would
+    /// request no memory, and so be evicted first.
+    static void copyDefaultRequests(ObjectNode manifest, TargetSet original) {
+        if (DefaultResources.applyTo(original.subject().nodeSpec())) {
+            original.replicaSets().stream()
+                    .flatMap(set -> Stream.ofNullable(set.getStatus().defaultResources()))
+                    .filter(DefaultResources::includeMemory)
+                    .findFirst()
+                    .ifPresent(defaults -> nodeSpec(manifest, original)
+                            .putObject("resources")
+                            .set(
+                                    "requests",
+                                    JSON.<ObjectNode>valueToTree(defaults.requests())
+                                            .without(EphemeralStorage.RESOURCE)));
+        }
+    }
+
+    private static ObjectNode nodeSpec(ObjectNode manifest, TargetSet original) {
+        return manifest.withObject(original instanceof TargetSet.Sharded ? "/spec/template" : "/spec");
     }
 
     /// The largest request between `size` and `autoGrow.maxSize`. A larger PVC is left from an earlier spec.

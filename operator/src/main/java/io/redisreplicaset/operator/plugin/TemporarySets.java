@@ -36,6 +36,7 @@ record TemporarySets(TargetSet live, boolean willBeImported, RestoreProgress pro
                 + HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong(), RANDOM_CHARS);
         ObjectNode manifest = RestoreManifest.ofTemporary(live.subject(), name, point.bootstrap(), willBeImported);
         RestoreManifest.growVolumes(manifest, live);
+        RestoreManifest.copyDefaultRequests(manifest, live);
         manifest.withObject("/metadata/annotations").put(DIGEST, digest(manifest));
         manifest.withObject("/metadata/labels").put(LABEL, live.name());
         manifest.withArray("/metadata/ownerReferences")

@@ -7,11 +7,16 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// The user's settings for importing data from an external Redis server: `spec.source` and two annotations.
+/// The user's settings for importing data from an external Redis server: `spec.source` and three annotations.
 ///
 /// @param cutover the value of [#CUTOVER], which requests moving writes to this replica set
 /// @param replaceData the value of [#REPLACE_DATA], which allows overwriting existing data
-public record DesiredSource(Optional<Source> source, Optional<String> cutover, Optional<String> replaceData) {
+/// @param isRestoringInPlace whether the set has the annotation [#IN_PLACE_RESTORE]
+public record DesiredSource(
+        Optional<Source> source, Optional<String> cutover, Optional<String> replaceData, boolean isRestoringInPlace) {
+    /// The annotation with which `kubectl rrs restore --in-place` marks its own import. It approves nothing.
+    public static final String IN_PLACE_RESTORE = "kubectl-rrs/in-place-restore";
+
     /// The annotation that ends an import by moving writes from the external Redis server to this replica set. Its
     /// value is the mode: [#SAFE], [#UNFENCED], or [#FORCE] followed by `status.source.dataName`.
     public static final String CUTOVER = RedisReplicaSet.GROUP + "/cutover";
@@ -30,6 +35,10 @@ public record DesiredSource(Optional<Source> source, Optional<String> cutover, O
 
     /// Ends an import immediately: the replica set becomes writable without catching up with the external Redis server.
     public static final String FORCE = "force:";
+
+    public DesiredSource(Optional<Source> source, Optional<String> cutover, Optional<String> replaceData) {
+        this(source, cutover, replaceData, false);
+    }
 
     public record Source(String address, SourceAccess access) {}
 
@@ -53,6 +62,7 @@ public record DesiredSource(Optional<Source> source, Optional<String> cutover, O
         return new DesiredSource(
                 Optional.ofNullable(spec).map(source -> new Source(source.address(), access.apply(source))),
                 Optional.ofNullable(annotations.get(CUTOVER)).map(String::strip),
-                Optional.ofNullable(annotations.get(REPLACE_DATA)).map(String::strip));
+                Optional.ofNullable(annotations.get(REPLACE_DATA)).map(String::strip),
+                annotations.containsKey(IN_PLACE_RESTORE));
     }
 }

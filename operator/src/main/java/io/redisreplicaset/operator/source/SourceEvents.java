@@ -11,6 +11,11 @@ public final class SourceEvents {
     /// How long a link that has worked may fail without a Warning. A switchover of the source breaks it briefly.
     static final Duration RECONNECT_GRACE = Duration.ofSeconds(15);
 
+    /// How long a restore in place may take to approve its import without a Warning. The approval names the data, so it
+    /// can only follow the status that asks for it.
+    static final Duration APPROVAL_GRACE = Duration.ofSeconds(30);
+
+    private Optional<Instant> approvalDue = Optional.empty();
     private Optional<Action.Emit> lastEmitted = Optional.empty();
     private Instant quietUntil = Instant.MIN;
 
@@ -27,9 +32,17 @@ public final class SourceEvents {
             return Optional.empty();
         }
         Optional<Action.Emit> event = SourceStatusReport.event(last, report.state(), report.message());
-        if (last == report.state() && (!isFailing || event.equals(lastEmitted))) {
+        if (last != report.state()) {
+            boolean needsApproval = report.state() == SourceState.HOLDS_DATA || report.state() == SourceState.DIVERGED;
+            approvalDue =
+                    Optional.of(now.plus(APPROVAL_GRACE)).filter(_ -> needsApproval && desired.isRestoringInPlace());
+        } else if (approvalDue.isEmpty() && (!isFailing || event.equals(lastEmitted))) {
             return Optional.empty();
         }
+        if (approvalDue.filter(now::isBefore).isPresent()) {
+            return Optional.empty();
+        }
+        approvalDue = Optional.empty();
         lastEmitted = event;
         return event;
     }

@@ -120,6 +120,7 @@ final class RestoreCommandIT {
         succeed(wayBack(printed));
         assertThat(call("DEBUG", "DIGEST")).isEqualTo(before);
         assertCleanedUp();
+        cache.assertNoWarnings();
     }
 
     @Test

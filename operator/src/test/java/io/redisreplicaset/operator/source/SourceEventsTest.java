@@ -14,13 +14,14 @@ final class SourceEventsTest {
     private final SourceEvents events = new SourceEvents();
     private Optional<SourceState> stored = Optional.empty();
     private Optional<String> cutover = Optional.empty();
+    private boolean isRestoringInPlace;
 
     private Optional<Reason> report(long seconds, SourceState state, String message) {
         var before = new SourceMemory(stored, Optional.empty(), Optional.empty(), Optional.empty());
         stored = Optional.of(state);
         return events.next(
                         before,
-                        new DesiredSource(Optional.empty(), cutover, Optional.empty()),
+                        new DesiredSource(Optional.empty(), cutover, Optional.empty(), isRestoringInPlace),
                         new SourceStatusReport(state, message, OptionalLong.empty(), ""),
                         Instant.ofEpochSecond(seconds))
                 .map(Action.Emit::reason);
@@ -42,6 +43,28 @@ final class SourceEventsTest {
         assertThat(report(200, SourceState.FAILING, "closed")).isEmpty();
         assertThat(report(200 + SourceEvents.RECONNECT_GRACE.toSeconds(), SourceState.FAILING, "closed"))
                 .contains(Reason.SOURCE_FAILING);
+    }
+
+    @Test
+    void a_set_with_data_warns_at_once_unless_a_restore_in_place_is_about_to_approve() {
+        assertThat(report(0, SourceState.HOLDS_DATA, "")).contains(Reason.SOURCE_REFUSED);
+        report(1, SourceState.CONNECTING, "");
+
+        isRestoringInPlace = true;
+        assertThat(report(2, SourceState.HOLDS_DATA, "")).isEmpty();
+        assertThat(report(3, SourceState.HOLDS_DATA, "")).isEmpty();
+        assertThat(report(4, SourceState.COPYING, "")).contains(Reason.SOURCE_LINKED);
+        assertThat(report(100, SourceState.COPYING, "")).isEmpty();
+    }
+
+    @Test
+    void a_restore_in_place_that_never_approves_warns_once() {
+        long due = SourceEvents.APPROVAL_GRACE.toSeconds();
+        isRestoringInPlace = true;
+
+        assertThat(report(0, SourceState.DIVERGED, "")).isEmpty();
+        assertThat(report(due, SourceState.DIVERGED, "")).contains(Reason.SOURCE_REFUSED);
+        assertThat(report(due + 1, SourceState.DIVERGED, "")).isEmpty();
     }
 
     @Test
