@@ -26,6 +26,7 @@ final class TlsE2E {
     @RegisterExtension
     static final KubernetesCluster CLUSTER = new KubernetesCluster();
 
+    private static final String MISSING_SECRET = "spec.tls.secretName: expected a Secret mine, got none";
     private static final String QUORUM = "durability: Quorum, terminationGracePeriodSeconds: 5";
 
     @Test
@@ -80,7 +81,7 @@ final class TlsE2E {
         try (PacedWriter writer = application.writer()) {
             set.patch("{\"tls\": {\"secretName\": \"mine\"}}");
             awaitReason(set, "CertificateRejected");
-            assertThat(set.awaitRunning(3).podUids()).isEqualTo(pods);
+            assertThat(set.awaitRunningDespite(MISSING_SECRET, 3).podUids()).isEqualTo(pods);
 
             Map<String, String> files = new TestCertificates(Instant.now())
                     .issue(application.value("host"))
@@ -99,7 +100,7 @@ final class TlsE2E {
             awaitReason(set, "CertificateRejected");
             killTheMaster(set, writer);
 
-            set.awaitRunning(3).patch("{\"tls\": null}");
+            set.awaitRunningDespite(MISSING_SECRET, 3).patch("{\"tls\": null}");
             await().atMost(UserSet.TIMEOUT.multipliedBy(3))
                     .until(() -> set.status().tls() == null);
             set.awaitRunning(3);

@@ -125,17 +125,35 @@ public final class UserSet {
         return this;
     }
 
+    /// Like [#awaitRunning], for a set whose status must also report an obstacle that starts with the given text.
+    UserSet awaitRunningDespite(String obstacle, int nodes) {
+        await(name + " runs with " + nodes + " nodes despite " + obstacle)
+                .atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(phaseReasonOfRunning(nodes))
+                        .startsWith(allServe(nodes) + "; obstructed: " + obstacle));
+        return this;
+    }
+
     private void assertRunning(int nodes) {
+        // A completed switchover reports Running before the data nodes are observed again.
+        assertThat(phaseReasonOfRunning(nodes)).isEqualTo(allServe(nodes));
+    }
+
+    private static String allServe(int nodes) {
+        return nodes + " of " + nodes + " nodes serve";
+    }
+
+    /// Asserts that the set runs with that many ready voters, and returns `status.phaseReason`.
+    private String phaseReasonOfRunning(int nodes) {
         RedisReplicaSet set = resource().get();
         RedisReplicaSetStatus status = set.getStatus();
         assertThat(status.phase()).as(status.phaseReason()).isEqualTo(Phase.RUNNING);
-        // A completed switchover reports Running before the data nodes are observed again.
-        assertThat(status.phaseReason()).isEqualTo(nodes + " of " + nodes + " nodes serve");
         assertThat(status.readyReplicas()).as("readyReplicas").isEqualTo(nodes);
         assertThat(status.replicas()).isEqualTo(nodes);
         assertThat(status.observedGeneration()).isEqualTo(set.getMetadata().getGeneration());
         assertThat(status.unfinishedVoters()).isNull();
         assertThat(Objects.requireNonNull(status.voters()).members()).hasSize(nodes);
+        return Objects.toString(status.phaseReason(), "");
     }
 
     /// Waits for three ready voters on three Kubernetes nodes.
