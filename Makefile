@@ -176,7 +176,7 @@ bench-latency: build ## Measure latency at an ordinary load under CPU limits aga
 	@config/bench/latency $(ARGS)
 
 .PHONY: bench-writes
-bench-writes: build ## Measure replicated and durable writes against Valkey 9.1, fresh and warm, about 15 minutes (ARGS=--help: options).
+bench-writes: build ## Measure replicated and durable writes against Valkey 9.1, fresh and warm, about 20 minutes (ARGS=--help: options).
 	@config/bench/writes $(ARGS)
 
 .PHONY: bench-parts
@@ -239,6 +239,11 @@ bench-shards: build ## Measure a sharded set against a Valkey 9.1 cluster in the
 bench-planned: build ## Measure how planned changes affect a Jedis pool, about ten minutes (ARGS="3 drain": rounds, changes).
 	@$(MVN) -q test-compile
 	@config/bench/planned $(ARGS)
+
+.PHONY: bench-cluster
+bench-cluster: image ## Measure write gaps through a Service on Kubernetes, as root (ARGS="3 kill switchover": rounds, scenarios).
+	@$(MVN) -q test-compile
+	@config/bench/cluster $(ARGS)
 
 .PHONY: bench-node-loss
 bench-node-loss: image ## Measure the loss of a Kubernetes node and of the API server, as root (ARGS="3 master-node": rounds, scenarios).

@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from pathlib import Path
 
 CACHE = Path(os.environ.get("RRS_CLUSTER_HOME", Path.home() / ".cache/rrs-cluster"))
+OPTION_HELP = "servers to compare with: valkey, redis or a program (default: both, as Valkey 9.1 and Redis 8.8)"
 
 
 def current() -> dict[str, str]:
@@ -32,7 +33,14 @@ def sentinel_of(server: str) -> str:
 
 def chosen(programs: Sequence[str] | None) -> dict[str, str]:
     """Returns the programs of a `--peers` option by name, or the current peers if it was not given."""
-    return {program: absolute_path(program) for program in programs} if programs else current()
+    return dict(map(resolve, programs)) if programs else current()
+
+
+def resolve(peer: str) -> tuple[str, str]:
+    """Returns the name and the program. `valkey` and `redis` stand for their current releases."""
+    if peer in ("valkey", "redis"):
+        return next((name, program) for name, program in current().items() if name.lower().startswith(peer))
+    return peer, absolute_path(peer)
 
 
 def absolute_path(program: str) -> str:

@@ -13,6 +13,7 @@ from lib.waiting import retry_until
 from local_shards import LocalShards, fresh_directory
 from routing import SLOTS, Address
 from servers import Server, processor_seconds
+from warm_up import await_warm_up
 
 POLL_SECONDS = 0.01
 VALKEY_OPTIONS = {
@@ -33,6 +34,9 @@ class Cluster(Protocol):
         """Goes from one shard to two, or back. Returns the seconds from the start of the migration to the handover."""
 
     def kill_master(self, shard: int) -> None: ...
+
+    def await_warm_up(self) -> None:
+        """Returns when no server runs a JIT warm-up in the background."""
 
 
 class RunningNode(Server):
@@ -69,6 +73,10 @@ class OurCluster(LocalShards):
         self.await_settled()
         return seconds
 
+    def await_warm_up(self) -> None:
+        self.await_settled()
+        await_warm_up(node.address[1] for node in self.nodes)
+
 
 @contextmanager
 def ours(shards: int, members: int, durability: str = "Async") -> Iterator[Cluster]:
@@ -80,6 +88,7 @@ def ours(shards: int, members: int, durability: str = "Async") -> Iterator[Clust
     }
     cluster = OurCluster(fresh_directory("bench"), shards, template)
     with cluster.running():
+        cluster.await_warm_up()
         yield cluster
 
 
@@ -144,6 +153,9 @@ class ValkeyCluster:
 
     def kill_master(self, shard: int) -> None:
         self.masters[shard].process.kill()
+
+    def await_warm_up(self) -> None:
+        """Valkey has none."""
 
 
 @contextmanager

@@ -1,12 +1,12 @@
 """What happens to a set under load. Each scenario records the windows of time to measure."""
 
-import functools
 import time
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
 from memory_bench.client import Failure
 from sync_bench.testbed import Server, Testbed
+from warm_up import await_warm_up
 
 from .generator import Generator
 from .sets import Set
@@ -30,11 +30,6 @@ class Window:
 def cpu_seconds(servers: Sequence[Server]) -> float:
     fields = [f"used_cpu_{mode}{whose}" for mode in ("sys", "user") for whose in ("", "_children")]
     return sum(float(info[field]) for info in (each.info("cpu") for each in servers) for field in fields)
-
-
-def is_warm(server: Server) -> bool:
-    """Valkey and older releases have no such field."""
-    return server.info("server").get("jit_warm_up_expected") != "1"
 
 
 def sleep_until(unix_time: float) -> None:
@@ -74,7 +69,7 @@ class Run:
 
     def idle(self) -> None:
         self._load.send_to(None)
-        self._await_warm_replicas()
+        await_warm_up(each.port for each in self._set.servers())
         time.sleep(REST_SECONDS)
         self._measure("idle set", lambda: time.sleep(STEADY_SECONDS), servers=self._set.servers())
         self._load.send_to(self._set.client_port())
@@ -98,12 +93,12 @@ class Run:
         self._bed.wait_for("the set to heal", self._set.is_healthy)
         if self._settle:
             sleep_until(promoted + self._settle)
+            self._await_warm_replicas()
             self._measure_for(f"{name}, settled", STEADY_SECONDS)
 
     def _await_warm_replicas(self) -> None:
-        """A set has usually run for a long time when its master fails."""
-        for replica in set(self._set.servers()) - {self._set.master()}:
-            self._bed.wait_for("the JIT warm-up", functools.partial(is_warm, replica), interval=1)
+        """A set has usually run for a long time when its master fails, and has no warm-up left once it has settled."""
+        await_warm_up(each.port for each in set(self._set.servers()) - {self._set.master()})
 
     def _fill(self) -> None:
         if self._is_filled:

@@ -24,14 +24,15 @@ class Result:
     latency: Summary
 
 
-def missed(ours: Result, peer: Result) -> list[str]:
+def check(ours: Result, peer: Result) -> dict[str, bool]:
+    """Returns each target of the window, and whether it is met."""
     name = ours.window.name
-    misses = []
-    if name in MAX_P99_RATIO and ours.latency.p99 > peer.latency.p99 * MAX_P99_RATIO[name]:
-        misses.append(f"p99 ratio <= {MAX_P99_RATIO[name]}")
-    if name in MAX_CPU_RATIO and ours.window.millicores > peer.window.millicores * MAX_CPU_RATIO[name]:
-        misses.append(f"CPU ratio <= {MAX_CPU_RATIO[name]}")
-    return misses
+    targets = {}
+    if limit := MAX_P99_RATIO.get(name):
+        targets[f"p99 ratio at most {limit}"] = ours.latency.p99 <= peer.latency.p99 * limit
+    if limit := MAX_CPU_RATIO.get(name):
+        targets[f"CPU ratio at most {limit}"] = ours.window.millicores <= peer.window.millicores * limit
+    return targets
 
 
 def describe(ours: Result, peer: Result | None) -> str:

@@ -44,7 +44,7 @@ def measure(bed: Testbed) -> Iterator[Row]:
         time.sleep(max(0, start + bed.options.away - time.monotonic()))
     syncs.sample()
     figures = [f"{time.monotonic() - start:.0f} s with a failover", f"full syncs {syncs.total('sync_full')}"]
-    yield Row("absence", figures + figures_of(writes), [])
+    yield Row("absence", figures + figures_of(writes), {})
 
     # One returns after the other, so that each row counts only its own syncs.
     present.append(absent)

@@ -69,6 +69,7 @@ def measure(
     servers: Sequence[Server],
     change: Callable[[], object],
     is_complete: Callable[[], bool] = lambda: True,
+    extra_seconds: float = 0,
 ) -> CatchUp:
     """Writes from the change until it is complete and all `servers`, which include the master, have caught up."""
     result, syncs = CatchUp(master.call("DBSIZE")), SyncCounter(servers)
@@ -81,7 +82,7 @@ def measure(
         start = time.monotonic()
         try:
             change()
-            bed.wait_for("the replicas to catch up", is_done)
+            bed.wait_for("the replicas to catch up", is_done, extra_seconds)
             result.seconds = time.monotonic() - start
         except FAILURES as error:
             result.failure = str(error)

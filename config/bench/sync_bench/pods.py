@@ -8,6 +8,8 @@ from .result import Row
 from .testbed import Testbed
 
 MEMBERS = 3
+# The longest that a rolling update waits for the JIT warm-up of the next master.
+MAX_WARM_UP_SECONDS = 300
 
 
 def new_pod(bed: Testbed, volumes: bool) -> Iterator[Row]:
@@ -35,6 +37,7 @@ def rolling_restart(bed: Testbed, volumes: bool) -> Iterator[Row]:
         cache.members,
         change=cache.restart,
         is_complete=lambda: len(cache.ready_run_ids() - old) == MEMBERS and cache.is_ready(),
+        extra_seconds=MAX_WARM_UP_SECONDS,
     )
     catch_up.verify(bed, result, cache.service, cache.members)
     yield result.row("set", max_full_syncs=0 if volumes else MEMBERS)

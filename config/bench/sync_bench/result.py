@@ -3,6 +3,8 @@
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
+import verdict
+
 from .writer import Writes
 
 MIN_SERVED = 0.95
@@ -10,13 +12,19 @@ MAX_WAIT_SECONDS = 0.1
 
 
 class Row(NamedTuple):
+    """`targets` has each target, and whether it is met."""
+
     subject: str
     figures: list[str]
-    missed: list[str]
+    targets: dict[str, bool]
     failure: str = ""
 
+    @property
+    def missed(self) -> bool:
+        return not all(self.targets.values())
+
     def __str__(self) -> str:
-        verdicts = [f"MISSED: {', '.join(self.missed)}"] if self.missed else []
+        verdicts = [verdict.of(target, is_met) for target, is_met in self.targets.items()]
         verdicts += [f"FAILED: {self.failure}"] if self.failure else []
         return f"{self.subject:8} " + "; ".join(self.figures + verdicts)
 
@@ -42,7 +50,7 @@ class CatchUp:
         if limits_waits:
             targets[f"waits within {MAX_WAIT_SECONDS * 1000:.0f} ms"] = self.writes.longest_wait <= MAX_WAIT_SECONDS
             targets["no errors"] = not self.writes.errors
-        return Row(subject, self.figures(), [target for target, is_met in targets.items() if not is_met], self.failure)
+        return Row(subject, self.figures(), targets, self.failure)
 
     def figures(self) -> list[str]:
         return [

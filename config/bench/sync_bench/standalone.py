@@ -68,13 +68,13 @@ def measure(bed: Testbed, replicas: int = 1, tls: bool = False) -> Iterator[Row]
     except OSError:
         if not bed.oom_kills():
             raise
-        yield Row("Valkey", ["OOM-killed before the sync"], [])
+        yield Row("Valkey", ["OOM-killed before the sync"], {})
 
 
 def _peer_row(ours: CatchUp, theirs: CatchUp) -> Row:
     """A failure of the peer is a figure, and does not fail the run."""
     if ours.seconds is None or theirs.seconds is None:
-        return Row("Valkey", [*theirs.figures(), f"no ratio: {theirs.failure or 'the data node failed'}"], [])
+        return Row("Valkey", [*theirs.figures(), f"no ratio: {theirs.failure or 'the data node failed'}"], {})
     ratio = ours.seconds / theirs.seconds
-    missed = ["catch up as fast as Valkey"] if ratio > 1 else []
-    return Row("Valkey", [*theirs.figures(), f"time, node ÷ Valkey {ratio:.2f}"], missed)
+    targets = {"catch up as fast as Valkey": ratio <= 1}
+    return Row("Valkey", [*theirs.figures(), f"time, node ÷ Valkey {ratio:.2f}"], targets)

@@ -79,4 +79,4 @@ def measure(bed: Testbed) -> Iterator[Row]:
             f"full syncs {syncs.total('sync_full')}",
         ]
         targets = {f"a ratio of {MIN_RATIO}": runs.ratio() >= MIN_RATIO, "no full sync": not syncs.total("sync_full")}
-        yield Row("node", figures, [target for target, is_met in targets.items() if not is_met])
+        yield Row("node", figures, targets)

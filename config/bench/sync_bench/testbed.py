@@ -98,7 +98,7 @@ class Testbed(contextlib.ExitStack):
     def oom_kills(self) -> int:
         return sum(cgroup.usage().oom_kills for cgroup in self._cgroups)
 
-    def wait_for(self, what: str, condition: Callable[[], object], interval: float = POLL_SECONDS) -> None:
+    def wait_for(self, what: str, condition: Callable[[], object], extra_seconds: float = 0) -> None:
         """Raises Failure as soon as a server is OOM-killed, or a standalone one exits."""
 
         def is_met() -> object:
@@ -109,7 +109,7 @@ class Testbed(contextlib.ExitStack):
                     raise Failure(f"{name} exited with code {process.returncode}")
             return condition()
 
-        retry_until(what, is_met, interval, self.options.timeout * max(1, self.load.mib / 1024))
+        retry_until(what, is_met, POLL_SECONDS, self.options.timeout * max(1, self.load.mib / 1024) + extra_seconds)
 
     def _start(self, program: Path, name: str, config: dict[str, str]) -> Server:
         server, data = Server(name, free_port()), self.directory / name

@@ -8,7 +8,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// Write gaps through the Service when a master fails or is changed. Run by `config/bench/cluster`.
+/// Write gaps through the Service when a master fails or is changed. Run by `config/bench/cluster`,
+/// whose scenarios are the names of the methods.
 final class ClusterBench {
     /// The limits are two to three times what an otherwise idle machine shows.
     private static final Duration MAX_FAILOVER = Duration.ofSeconds(1);
@@ -32,32 +33,32 @@ final class ClusterBench {
     }
 
     @Test
-    void measures_failover_after_the_master_process_is_killed() throws IOException, InterruptedException {
+    void kill() throws IOException, InterruptedException {
         new DisruptionRounds(CLUSTER, set).kill().report("kill -9", MAX_FAILOVER);
     }
 
     @Test
-    void measures_failover_for_a_sentinel_client_after_the_master_is_killed() throws IOException, InterruptedException {
+    void sentinel() throws IOException, InterruptedException {
         new DisruptionRounds(CLUSTER, set, set::sentinelWriter).kill().report("kill -9, by Sentinel", MAX_FAILOVER);
     }
 
     @Test
-    void measures_downtime_after_the_master_pod_is_deleted() throws IOException, InterruptedException {
+    void delete() throws IOException, InterruptedException {
         new DisruptionRounds(CLUSTER, set).deletePod().report("pod deleted", MAX_FAILOVER);
     }
 
     @Test
-    void measures_downtime_after_the_master_pod_is_force_deleted() throws IOException, InterruptedException {
+    void force_delete() throws IOException, InterruptedException {
         new DisruptionRounds(CLUSTER, set).deletePodByForce().report("pod deleted by force", MAX_FAILOVER);
     }
 
     @Test
-    void measures_failover_after_the_master_process_is_frozen() throws IOException, InterruptedException {
+    void freeze() throws IOException, InterruptedException {
         new DisruptionRounds(CLUSTER, set).freeze().report("frozen master", DETECTION.plus(MAX_FAILOVER));
     }
 
     @Test
-    void measures_downtime_during_a_switchover() throws IOException, InterruptedException {
+    void switchover() throws IOException, InterruptedException {
         new DisruptionRounds(CLUSTER, set)
                 .switchOver()
                 .withoutALostConnection()
@@ -65,12 +66,12 @@ final class ClusterBench {
     }
 
     @Test
-    void measures_downtime_during_a_rolling_update() throws IOException, InterruptedException {
+    void update() throws IOException, InterruptedException {
         new DisruptionRounds(CLUSTER, set).rollingUpdate().report("rolling update", MAX_SWITCHOVER);
     }
 
     @Test
-    void an_idle_set_is_reconciled_once_a_minute_without_a_write() throws IOException, InterruptedException {
+    void idle() throws IOException, InterruptedException {
         IdleWindow window = IdleWindow.awaitSilent(CLUSTER, set.awaitRunning(3), IDLE);
 
         System.out.println("figure  operator at rest: " + CLUSTER.operator().workingSetBytes() / 1024 / 1024 + " MiB");

@@ -3,6 +3,7 @@ package io.redisreplicaset.operator.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.redisreplicaset.operator.topology.model.Deadlines;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -82,10 +83,14 @@ final class DisruptionRounds {
             throws IOException, InterruptedException {
         for (int round = 0; round < COUNT; round++) {
             preparation.to(set.awaitRunning(3).master());
+            if (cluster.hasWarmUp()) {
+                // A set has usually run for a long time when its master fails.
+                set.awaitWarmUp();
+            }
             String master = set.master();
             try (PacedWriter writer = writers.apply(replyMillis).warmedUp()) {
                 disruption.to(master);
-                await().atMost(UserSet.TIMEOUT).until(() -> !master.equals(set.master()));
+                await().atMost(timeoutOfChange()).until(() -> !master.equals(set.master()));
                 // The gap ends with the first write that the new master takes.
                 writer.awaitWrite();
                 recovery.to(master);
@@ -97,6 +102,11 @@ final class DisruptionRounds {
             }
         }
         return this;
+    }
+
+    /// A rolling update waits for the JIT warm-up of the next master.
+    private Duration timeoutOfChange() {
+        return cluster.hasWarmUp() ? UserSet.TIMEOUT.plus(Deadlines.WARM_UP) : UserSet.TIMEOUT;
     }
 
     private DisruptionRounds disrupt(Disruption disruption) throws IOException, InterruptedException {
@@ -111,8 +121,8 @@ final class DisruptionRounds {
     /// Prints the benchmark result. If the median exceeds the limit, prints the end of the operator's log and fails.
     void report(String what, Duration limit) {
         System.out.printf(
-                "figure  %-22s longest gap of writes: %s; connections lost: %s; writes lost: 0 of %d%n",
-                what, gaps, reconnects, acknowledged);
+                "figure  %-22s longest gap of writes: %s; connections lost: %s; writes lost: 0 of %d; %s%n",
+                what, gaps, reconnects, acknowledged, gaps.verdict(limit));
         if (gaps.median().compareTo(limit) > 0) {
             List<String> log = cluster.operator().log().lines().toList();
             log.subList(Math.max(0, log.size() - LAST_LINES), log.size()).forEach(System.out::println);

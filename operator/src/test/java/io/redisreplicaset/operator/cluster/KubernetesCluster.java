@@ -55,6 +55,10 @@ public final class KubernetesCluster implements BeforeAllCallback, AfterAllCallb
         return new KubernetesCluster(Map.of());
     }
 
+    boolean hasWarmUp() {
+        return annotations.isEmpty();
+    }
+
     /// For tests that start many pods, which would spend most of their lives compiling.
     static KubernetesCluster withShortLivedNodes() {
         return new KubernetesCluster(Map.of(JAVA_OPTIONS, ShortLivedJvm.OPTIONS));

@@ -107,8 +107,8 @@ final class NodeLossBench {
         }
         System.out.printf(
                 "figure  master killed in an API server outage of %d s, from /readyz to the first write: through the"
-                        + " Service %s; by Sentinel %s; writes lost: 0 of %d%n",
-                OUTAGE.toSeconds(), byService, bySentinel, acknowledged);
+                        + " Service %s; by Sentinel %s; writes lost: 0 of %d; %s%n",
+                OUTAGE.toSeconds(), byService, bySentinel, acknowledged, byService.verdict(MAX_AFTER_OUTAGE));
         assertThat(byService.median()).as("median through the Service").isLessThanOrEqualTo(MAX_AFTER_OUTAGE);
     }
 

@@ -18,6 +18,11 @@ final class Samples {
         return Duration.ofMillis(millis.stream().sorted().toList().get(millis.size() / 2));
     }
 
+    String verdict(Duration maxMedian) {
+        return "target at most %d ms: %s"
+                .formatted(maxMedian.toMillis(), median().compareTo(maxMedian) <= 0 ? "met" : "MISSED");
+    }
+
     @Override
     public String toString() {
         return "median %d ms, worst %d ms, rounds %s".formatted(median().toMillis(), Collections.max(millis), millis);

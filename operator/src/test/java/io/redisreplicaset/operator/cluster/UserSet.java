@@ -21,6 +21,7 @@ import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.VoterStatus;
+import io.redisreplicaset.operator.topology.model.Deadlines;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -34,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -381,14 +383,26 @@ public final class UserSet {
 
     /// Sends `SAVE` to each pod through a port forward, again if a background save is in progress.
     void saveOnEveryMember() throws IOException {
+        onEveryMember(member -> await().atMost(TIMEOUT)
+                .ignoreExceptionsMatching(refusal -> refusal.toString().contains("already in progress"))
+                .until(member::save, "OK"::equals));
+    }
+
+    /// Waits until every member has finished its JIT warm-up. The master runs its own only while it is idle.
+    void awaitWarmUp() throws IOException {
+        onEveryMember(member -> await("the JIT warm-up")
+                .pollInterval(SLOW_POLL)
+                .atMost(Deadlines.WARM_UP)
+                .untilAsserted(() -> assertThat(member.info("server")).contains("jit_warm_up:done")));
+    }
+
+    private void onEveryMember(Consumer<Jedis> action) throws IOException {
         InetAddress loopback = InetAddress.getLoopbackAddress();
         for (Pod pod : pods()) {
             try (LocalPortForward forward = client().pods().resource(pod).portForward(REDIS, loopback, 0);
                     Jedis member = new Jedis(loopback.getHostAddress(), forward.getLocalPort(), REPLY_MILLIS)) {
                 member.auth(password());
-                await().atMost(TIMEOUT)
-                        .ignoreExceptionsMatching(refusal -> refusal.toString().contains("already in progress"))
-                        .until(member::save, "OK"::equals);
+                action.accept(member);
             }
         }
     }
