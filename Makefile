@@ -290,6 +290,10 @@ nftables: image ## Run switchovers, a rolling update and failovers behind kube-p
 sizes-service: cluster ## Compare large work on the README's set with Valkey, through its Service, as root. Stops the local cluster.
 	@trap config/cluster/down EXIT; eval "$$(config/cluster/env)"; config/sizes/run --service
 
+.PHONY: soak
+soak: image ## Run the README's set on the local cluster under load and faults for two hours, as root (ARGS='--minutes 10 --seed 1').
+	@config/soak/run $(SEED_OPTION) $(ARGS)
+
 .PHONY: guest
 guest: build ## Test memory limits, true power cuts and disk errors on a guest kernel (ARGS=--help: scenarios and options).
 	@config/test/tools guest

@@ -26,6 +26,7 @@ jobs:
           - power-cuts
           - recovery-matrix
           - sizes-service
+          - soak
           - sizes-256Mi
           - sizes-512Mi
           - sizes-2Gi

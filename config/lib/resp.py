@@ -2,7 +2,7 @@
 
 import io
 import socket
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from typing import Any, TypeVar
 
 from .ports import HOST
@@ -25,10 +25,17 @@ def frame(request: Request) -> bytes:
 
 
 class Connection:
-    """Any failure of the connection is an OSError."""
+    """Any failure of the connection is an OSError. `wrap` can add TLS to the socket."""
 
-    def __init__(self, port: int, timeout: float = 60, host: str = HOST, buffer_bytes: int = 1 << 20) -> None:
-        self.socket = socket.create_connection((host, port), timeout)
+    def __init__(
+        self,
+        port: int,
+        timeout: float = 60,
+        host: str = HOST,
+        buffer_bytes: int = 1 << 20,
+        wrap: Callable[[socket.socket], socket.socket] = lambda plain: plain,
+    ) -> None:
+        self.socket = wrap(socket.create_connection((host, port), timeout))
         self.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         self.replies = io.BufferedReader(self.socket.makefile("rb", 0), buffer_bytes)
 

@@ -1,14 +1,13 @@
 """The README's set on the development cluster. All cases share it, and reach its master through the Service."""
 
 import json
-import re
 from collections.abc import Mapping
 from dataclasses import replace
 from pathlib import Path
 
 from bench.memory_bench.deployment import Deployment, Node
 from bench.memory_bench.pods import SET, Pods
-from lib.paths import PROJECT
+from lib.readme import example_set
 
 LIMIT = 512 << 20
 CONFIG = {"enable-debug-command": "yes"}  # for DEBUG DIGEST
@@ -17,8 +16,7 @@ CONFIG = {"enable-debug-command": "yes"}  # for DEBUG DIGEST
 class ReadmeSet(Pods):
     def __init__(self, directory: Path) -> None:
         super().__init__(LIMIT, "Quorum", CONFIG, directory)
-        example = re.findall(r"```yaml\n(.*?)```", (PROJECT / "README.md").read_text(), re.DOTALL)[0]
-        self.manifest = example.replace("name: orders", f"name: {SET}") + f"  config: {json.dumps(CONFIG)}\n"
+        self.manifest = example_set().replace("name: orders", f"name: {SET}") + f"  config: {json.dumps(CONFIG)}\n"
 
     def master_through_service(self) -> Node:
         master = self.master()

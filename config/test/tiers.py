@@ -34,6 +34,7 @@ MAKE_TARGETS = (
     "power-cuts",
     "recovery-matrix",
     "sizes-service",
+    "soak",
 )
 SIZES_PARTS = {f"sizes-{limit}": limit for limit in ("256Mi", "512Mi", "2Gi")}
 LONG = (*LONG_TIERS.values(), *MAKE_TARGETS, *SIZES_PARTS, "backlogs", "guest-long")
@@ -64,6 +65,7 @@ HUGE_PAGES = "-XX:+UseTransparentHugePages" if sys.platform == "linux" else ""
 MISSING_TOOL = 3  # the exit code of config/test/tools and scripts, and of the frameworks, guest, model and sizes tests
 COMPAT_MISSING_TOOL = 2
 FRAMEWORKS = "config/clients/frameworks"
+SOAK_RULES = ("-qbs", "config/soak", "-t", "config")
 IN_PODS = ("config/sizes/in-pods", "512Mi")
 MAVEN = ("mvn", "-B", "-ntp", "-q", "-Dstyle.color=never")
 
@@ -160,6 +162,7 @@ def lint(installation: Future[bool] | None = None) -> None:
         check(directory, "scripts", ["config/test/scripts"], MISSING_TOOL)
         check(directory, "docs", ["config/docs/build"], MISSING_TOOL)
         check(directory, "test-runner", [sys.executable, "-B", "-m", "unittest", "discover", "-qbs", "config/test"])
+        check(directory, "soak", [sys.executable, "-B", "-m", "unittest", "discover", *SOAK_RULES])
 
 
 def default_forks(tier: str, module: str) -> int:
