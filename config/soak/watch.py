@@ -69,8 +69,11 @@ class Watch:
                 changed = change["object"]
                 name = changed["metadata"]["name"]
                 others = {key: each for key, each in self.objects.items() if key != name}
-                self.objects = others if change["type"] == "DELETED" else {**others, name: changed}
-                self._on_change(changed)
+                if change["type"] == "DELETED":  # An Event that expires after an hour has not occurred again.
+                    self.objects = others
+                else:
+                    self.objects = {**others, name: changed}
+                    self._on_change(changed)
 
 
 def container_of(pod: Object) -> str:
