@@ -327,9 +327,6 @@ public final class NodeWiring {
         @Override
         public void loaded(RdbMetadata facts) {
             replication.start();
-            if (loading.hasKeptFiles()) {
-                membership.ifPresent(present -> present.member().beganWithCopy());
-            }
             try {
                 membership.ifPresent(present -> present.boot(facts, loading.isKnownComplete()));
             } catch (IllegalArgumentException refused) {

@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests that the data in a member's AOF outlasts an interrupted full sync, and one after a loss.
 final class BestCopyIT {
@@ -60,8 +62,10 @@ final class BestCopyIT {
         }
     }
 
-    @Test
-    void a_member_whose_base_has_no_position_keeps_its_files_and_gets_a_full_sync() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_member_whose_base_has_no_position_keeps_its_files_and_gets_a_full_sync(boolean rewritesAndRestarts)
+            throws IOException {
         try (Server other = Program.NODE.start(directory, "other", "--appendonly", "yes");
                 Wire client = other.wire()) {
             assertThat(client.callText("SET", "foreign", "value")).isEqualTo("OK");
@@ -74,6 +78,8 @@ final class BestCopyIT {
                 assertThat(client.callText("SET", "far", "v".repeat(5_000))).isEqualTo("OK");
             }
             Member replica = addReplica(set, "--appendonly", "yes");
+            // The promise keeps the member from following until the next election.
+            replica.fence(2, MemberSet.COORDINATOR);
             replica.process().killAtOnce();
             Path files = directory.resolve(replica.name());
             try (var bases = Files.newDirectoryStream(files.resolve("appendonlydir"), "*.base.rdb")) {
@@ -84,7 +90,18 @@ final class BestCopyIT {
 
             replica.startAgain();
             replica.process().awaitLog("Kept the files in displaced-0-0.aof");
-            replica.follow(1, set.node(0));
+            if (rewritesAndRestarts) {
+                try (Wire client = replica.client()) {
+                    assertThat(client.callText("BGREWRITEAOF")).startsWith("Background");
+                }
+                replica.process().awaitLog("Background AOF rewrite finished successfully");
+                replica.process().killAtOnce();
+                replica.startAgain();
+            }
+            try (Wire client = replica.client()) {
+                assertThat(client.callText("EXISTS", "foreign")).isEqualTo("1");
+            }
+            set.elect(3, 0);
 
             replica.await("synced", "1");
             try (Wire client = replica.client()) {

@@ -92,6 +92,11 @@ final class AofReplay {
         return hasSkippedCommands ? Optional.empty() : continuity.position();
     }
 
+    /// See [AofContinuity#isOfSet].
+    boolean isOfSet() {
+        return continuity.isOfSet();
+    }
+
     /// See [AofContinuity#unprovenBase].
     Optional<String> unprovenBase() {
         return continuity.unprovenBase();

@@ -56,7 +56,6 @@ public final class AofStartupLoader implements EventLoopTask {
     private RdbMetadata metadata = RdbMetadata.NONE;
     private boolean wasDamaged;
     private boolean isKnownComplete;
-    private boolean hasKeptFiles;
     private long beganNanos;
     private final LoadBackoff backoff = new LoadBackoff();
     private final MemoryPeak peak = new MemoryPeak();
@@ -92,11 +91,6 @@ public final class AofStartupLoader implements EventLoopTask {
     /// Whether the AOF guarantees that it contains every write that this node has acknowledged.
     public boolean isKnownComplete() {
         return isKnownComplete;
-    }
-
-    /// Whether the loaded files prove no position and were kept aside, so that a full sync may replace their data.
-    public boolean hasKeptFiles() {
-        return hasKeptFiles;
     }
 
     /// Starts loading, with the same contract as [RdbStartupLoader#begin].
@@ -160,6 +154,10 @@ public final class AofStartupLoader implements EventLoopTask {
             try {
                 if (begun.runSlice()) {
                     close(begun);
+                    if (begun.isOfSet()) {
+                        // The base may predate a promotion, so its copy may lack the writes of the increments.
+                        dataset.runtimeState().setKeptAside(false);
+                    }
                     begun.unprovenBase().ifPresent(this::handleUnprovenBase);
                     loaded(begun.commitRecord());
                 }
@@ -183,7 +181,7 @@ public final class AofStartupLoader implements EventLoopTask {
         AofDirectory directory = file.writer.directory();
         try {
             file.ports.worker().await(() -> kept.add(directory.keepWithoutPosition()));
-            hasKeptFiles = true;
+            dataset.runtimeState().setKeptAside(true);
             env.log().warning("Kept the files in " + kept.getFirst().name());
         } catch (IOException refused) {
             env.log().warning("The files cannot be kept: " + DiskErrorText.of(refused));

@@ -33,7 +33,7 @@ final class MemberHistory implements SetMembership, SourcePorts.Member {
     private final InternalPassword password;
     private final MemberMachine machine;
     private final BooleanSupplier mayDelayAcks;
-    private boolean beganWithCopy;
+    private boolean beganWithBackup;
 
     MemberHistory(
             Clock clock,
@@ -50,8 +50,8 @@ final class MemberHistory implements SetMembership, SourcePorts.Member {
         this.machine = machine;
     }
 
-    void beganWithCopy() {
-        beganWithCopy = true;
+    void beganWithBackup() {
+        beganWithBackup = true;
     }
 
     private ReplicaSide replica() {
@@ -105,7 +105,8 @@ final class MemberHistory implements SetMembership, SourcePorts.Member {
     public Optional<ReplicaHello> hello() {
         // If this node has nothing but a restored backup, or an AOF that it has kept aside, report it as empty. Such
         // data has no root epoch, so the master would otherwise refuse to overwrite it with a full sync.
-        boolean isMereCopy = beganWithCopy && machine.membership().marker().isEmpty();
+        boolean isMereCopy = (beganWithBackup || dataset.runtimeState().isKeptAside())
+                && machine.membership().marker().isEmpty();
         return Optional.of(replica().hello(dataset.holdsData() && !isMereCopy));
     }
 

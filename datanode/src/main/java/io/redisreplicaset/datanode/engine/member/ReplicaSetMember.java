@@ -195,10 +195,10 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
                         + boot.membership().role().word());
     }
 
-    /// Records that this node started from data that also exists elsewhere: a restored backup, or an AOF that it has
-    /// kept aside. Until it first syncs or becomes master, it has no newer writes, so a full sync loses nothing.
-    public void beganWithCopy() {
-        history.beganWithCopy();
+    /// Records that this node started from a restored backup. Until it first syncs or becomes master, it has no
+    /// newer writes, so a full sync loses nothing.
+    public void beganWithBackup() {
+        history.beganWithBackup();
     }
 
     /// Adds a [RestoreCheck] of the loaded data to `REPLICASET STATUS`.

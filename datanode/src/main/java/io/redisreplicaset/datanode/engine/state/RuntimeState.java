@@ -21,6 +21,7 @@ import java.util.regex.Pattern;
 /// format is in `docs/development/node-protocol.md`.
 public final class RuntimeState {
     static final String EVENTS = "replicaset-events";
+    static final String KEPT_ASIDE = "replicaset-kept-aside";
     static final String SCRIPT_LOAD = "replicaset-script-load";
     static final String SCRIPT_EVAL = "replicaset-script-eval";
     public static final String SCRIPT_FLUSH = "replicaset-script-flush";
@@ -36,6 +37,7 @@ public final class RuntimeState {
     private final ScriptSources scripts = new ScriptSources();
     private Optional<EventsOverride> events = Optional.empty();
     private Optional<byte[]> slotRecord = Optional.empty();
+    private boolean isKeptAside;
 
     private Optional<byte[]> forkRecord = Optional.empty();
 
@@ -75,6 +77,15 @@ public final class RuntimeState {
         return slotRecord;
     }
 
+    /// See [RuntimeStateReplicator#isKeptAside].
+    boolean isKeptAside() {
+        return isKeptAside;
+    }
+
+    void setKeptAside(boolean isKept) {
+        isKeptAside = isKept;
+    }
+
     /// Whether a state record of this name changes the script cache.
     public static boolean isScriptRecord(String name) {
         return name.equals(SCRIPT_LOAD) || name.equals(SCRIPT_EVAL) || name.equals(SCRIPT_FLUSH);
@@ -97,6 +108,7 @@ public final class RuntimeState {
             case SCRIPT_LOAD -> scripts.add(ScriptEngine.digest(value), new Source(value, true));
             case SCRIPT_EVAL -> scripts.add(ScriptEngine.digest(value), new Source(value, false));
             case SCRIPT_FLUSH -> scripts.clear();
+            case KEPT_ASIDE -> isKeptAside = true;
             case ForkRecord.NAME -> forkRecord = Optional.of(value);
             case TypesRecord.NAME -> typesRecord = Optional.of(value);
             case LeftBehindRecord.NAME -> leftBehindRecord = Optional.of(value);

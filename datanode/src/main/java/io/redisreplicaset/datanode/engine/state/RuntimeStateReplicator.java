@@ -203,6 +203,7 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
     public void promoted() {
         override().ifPresent(this::applyEvents);
         eventsAreDue = true;
+        setKeptAside(false);
     }
 
     /// Resends `notify-keyspace-events` after a replica connects. The replica may have been upgraded from an older
@@ -347,6 +348,16 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
         }
     }
 
+    /// Whether a member's data has no position and its files were kept aside, so that a full sync may replace it.
+    /// Snapshots record this, because rewritten files no longer show it. A full sync or a promotion ends it.
+    public boolean isKeptAside() {
+        return state.isKeptAside();
+    }
+
+    public void setKeptAside(boolean isKept) {
+        state.setKeptAside(isKept);
+    }
+
     /// Writes the cached scripts and `notify-keyspace-events` as RDB aux fields. They can be large, so they must
     /// come last: a replica looks for the other aux fields only in the first 64 KiB.
     public void write(RdbWriter writer) {
@@ -356,6 +367,9 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
         if (isMember) {
             typesRecord.write(writer);
             leftBehind.write(writer);
+        }
+        if (isKeptAside()) {
+            writer.aux(RuntimeState.KEPT_ASIDE, "1");
         }
         state.forEachRecord(writer::aux);
     }

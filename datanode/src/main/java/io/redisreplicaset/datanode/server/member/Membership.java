@@ -147,7 +147,7 @@ public record Membership(
                 .map(HistoryMarker::parse)
                 .filter(found -> restoredFor.map(found.setId()::equals).orElse(true));
         if (restoredFor.isPresent()) {
-            member.beganWithCopy();
+            member.beganWithBackup();
             if (marker.isEmpty()) {
                 member.checkRestore();
             }
