@@ -257,6 +257,12 @@ public final class WiredNode {
         return info("master_replid");
     }
 
+    /// Acts as after a command that has failed halfway.
+    public void forceFullSync() {
+        parts.replication().forceFullSync();
+        runUntilIdle();
+    }
+
     public long offset() {
         return Long.parseLong(info("master_repl_offset"));
     }

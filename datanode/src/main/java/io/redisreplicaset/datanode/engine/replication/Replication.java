@@ -479,7 +479,7 @@ public final class Replication
     public void forceFullSync() {
         writePath.propagation().reportUnreplicatedWrite();
         writePath.aofBuffer().file().dataIsReplaced();
-        lineage.renew();
+        dataset.runtimeState().forkRecord().breakStream(lineage);
         roster.dropAll();
     }
 

@@ -14,7 +14,6 @@ import io.redisreplicaset.datanode.membership.SourcePosition;
 import io.redisreplicaset.datanode.membership.SourceSide;
 import io.redisreplicaset.datanode.replication.Forks;
 import io.redisreplicaset.datanode.replication.PsyncRequest;
-import io.redisreplicaset.datanode.replication.ReplicationHistory.Fork;
 import io.redisreplicaset.datanode.replication.ReplicationId;
 import io.redisreplicaset.datanode.replication.ReplicationStream;
 import io.redisreplicaset.datanode.replication.SnapshotFraming;
@@ -162,11 +161,9 @@ final class SourceSink implements ReplicationSink {
 
     /// Empty before an import's first full sync, which may replace unrelated data.
     private Optional<Forks> continuedForks() {
-        var end = new Forks(List.of(new Fork(ports.lineage().history().id(), stream.offset() + 1)));
         return member.side()
                 .position()
-                .flatMap(_ -> dataset.runtimeState().forkRecord().forks())
-                .map(known -> known.with(end));
+                .flatMap(_ -> dataset.runtimeState().forkRecord().forksWithEndOf(ports.lineage()));
     }
 
     private final class FullSync implements FullSyncListener {
@@ -289,7 +286,7 @@ final class SourceSink implements ReplicationSink {
             // A half-applied command has changed this node's data but was not replicated, so force a full sync of all
             // replicas.
             ports.stopReaders().run();
-            ports.lineage().renew();
+            dataset.runtimeState().forkRecord().breakStream(ports.lineage());
         }
         member.applyEffects(member.side().torn());
     }

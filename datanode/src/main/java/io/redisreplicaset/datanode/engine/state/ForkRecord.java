@@ -1,10 +1,13 @@
 package io.redisreplicaset.datanode.engine.state;
 
 import io.redisreplicaset.datanode.engine.propagation.Propagation;
+import io.redisreplicaset.datanode.engine.propagation.ReplicationLineage;
 import io.redisreplicaset.datanode.persistence.rdb.RdbWriter;
 import io.redisreplicaset.datanode.replication.Forks;
+import io.redisreplicaset.datanode.replication.ReplicationHistory.Fork;
 import io.redisreplicaset.datanode.text.Ascii;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 
 /// The state record `replicaset-forks`, which keeps the [Forks] with the data, through restarts and full syncs. It
@@ -28,6 +31,19 @@ public final class ForkRecord {
     /// Adds forks on this data node only, and creates the record if there is none.
     public void add(Forks later) {
         forks = Optional.of(forks.orElse(Forks.NONE).with(later));
+    }
+
+    /// Takes a new replication id after a change that the stream lacks. No replica can resume, but the data still has
+    /// every write of the old stream, so a standby may accept its full sync.
+    public void breakStream(ReplicationLineage lineage) {
+        forks = forksWithEndOf(lineage);
+        lineage.renew();
+    }
+
+    /// The forks of any later data that has every write of the current stream; empty if there is no record.
+    public Optional<Forks> forksWithEndOf(ReplicationLineage lineage) {
+        var end = new Forks(List.of(new Fork(lineage.history().id(), lineage.offset() + 1)));
+        return forks.map(known -> known.with(end));
     }
 
     /// Appends the record to a master's replication stream and AOF.

@@ -4,12 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.engine.replication.FakeReplica;
 import io.redisreplicaset.datanode.engine.replication.WiredLinks;
+import io.redisreplicaset.datanode.membership.SourcePosition;
 import io.redisreplicaset.datanode.replication.Forks;
 import io.redisreplicaset.datanode.replication.ReplicationId;
 import io.redisreplicaset.datanode.server.WiredNode;
+import io.redisreplicaset.datanode.source.FullSyncPolicy;
+import io.redisreplicaset.datanode.source.SourceInfo;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// How a set that follows a source keeps its own forks, for a standby of its own.
 final class RelayedForksTest {
@@ -56,6 +63,80 @@ final class RelayedForksTest {
         var attempts = absent.upstreams.attempts();
         assertThat(attempts.get(attempts.size() - 2).completesHandshake())
                 .isEqualTo("PSYNC " + source.id + " " + (source.offset + 1));
+    }
+
+    private SourcePosition end() {
+        return new SourcePosition(new ReplicationId(master.replicationId()), master.offset());
+    }
+
+    /// Whether a standby at `held` takes a full sync from the master without approval.
+    private boolean isAcceptedAt(SourcePosition held) {
+        return FullSyncPolicy.allows(
+                Optional.of(held),
+                true,
+                end(),
+                Optional.of(SourceInfo.parse(master.engine.control.info(List.of("replication")))));
+    }
+
+    private void sourceSendsFullSync() {
+        master.advance(100);
+        source.acceptStream();
+        source.offset += 1_000;
+        source.stream().sendsFullSync(source.id, source.offset, "again");
+        assertThat(master.ask("EXISTS again")).isEqualTo(":1");
+    }
+
+    @Test
+    void a_standby_accepts_the_data_of_another_full_sync_from_the_source() {
+        standbyAttaches();
+        source.write("SET a 1");
+        SourcePosition held = end();
+
+        source.stream().closes();
+        sourceSendsFullSync();
+
+        assertThat(isAcceptedAt(held)).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"LPUSH k x", "MULTI,SET n 1,LPUSH k x,EXEC"})
+    void a_standby_accepts_the_data_before_and_after_the_full_sync_that_a_failed_command_needs(String commands) {
+        standbyAttaches();
+        source.write("SET a 1");
+        SourcePosition held = end();
+
+        source.write(commands.split(",", -1));
+        assertThat(isAcceptedAt(held)).isTrue();
+
+        sourceSendsFullSync();
+        assertThat(isAcceptedAt(held)).isTrue();
+        assertThat(isAcceptedAt(new SourcePosition(held.id(), held.offset() + 1_000)))
+                .isFalse();
+    }
+
+    @Test
+    void a_standby_accepts_the_full_sync_that_follows_an_unreplicated_change() {
+        standbyAttaches();
+        SourcePosition held = end();
+
+        master.forceFullSync();
+
+        assertThat(master.replicationId()).isNotEqualTo(held.id().hex());
+        assertThat(isAcceptedAt(held)).isTrue();
+    }
+
+    @Test
+    void a_standby_keeps_its_data_if_an_approved_full_sync_brings_other_data() {
+        standbyAttaches();
+        SourcePosition held = end();
+
+        source.sourceCommand("REPLACE " + master.replicationId().substring(0, 8));
+        source.link(ImportUnderTest.ACCESS.replace("first", "second"));
+        source.stream().completesHandshake();
+        source.stream().sendsFullSync("b".repeat(40), 1, "other");
+
+        assertThat(master.ask("EXISTS other")).isEqualTo(":1");
+        assertThat(isAcceptedAt(held)).isFalse();
     }
 
     @Test
