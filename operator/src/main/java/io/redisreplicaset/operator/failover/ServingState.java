@@ -46,7 +46,9 @@ final class ServingState {
     ///
     /// @param suspected present if the master may be down; non-essential actions are then postponed
     FailoverStep step(Optional<Verdict.Suspected> suspected) {
-        Optional<Emit> suspicion = suspected.map(verdict -> Action.emit(Reason.MASTER_SUSPECTED, verdict.why()));
+        Optional<Emit> suspicion = suspected
+                .filter(verdict -> !awaitsFirstReadiness(verdict))
+                .map(verdict -> Action.emit(Reason.MASTER_SUSPECTED, verdict.why()));
         if (view.servingMaster().isEmpty()) {
             boolean isWaking = memory.outage().isWaking(record);
             List<Action> actions =
@@ -86,7 +88,7 @@ final class ServingState {
         if (isCareful) {
             actions.add(nextHealthCheck());
         }
-        if (suspicion.isEmpty()) {
+        if (suspected.isEmpty()) {
             actions.addAll(BusyRestart.plan(view));
         }
         if (possible.isEmpty() && plan.request().isPresent() && !isCareful) {
@@ -120,6 +122,11 @@ final class ServingState {
         return blockedElection(requests.getFirst())
                 .map(lacking -> BlockedElection.step(view, memory, waiting.phaseReason(), lacking, actions))
                 .orElse(waiting);
+    }
+
+    /// A data node without a master is not ready, so a new master stays unready until the kubelet has probed it again.
+    private boolean awaitsFirstReadiness(Verdict.Suspected verdict) {
+        return verdict.isOnlyUnready() && memory.mastershipAge(view.now()).compareTo(Deadlines.FIRST_READINESS) < 0;
     }
 
     /// A master that only the operator cannot reach keeps its role, so its replicas must still bypass failed relays.

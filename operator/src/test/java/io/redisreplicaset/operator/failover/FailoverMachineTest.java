@@ -137,6 +137,18 @@ final class FailoverMachineTest {
     }
 
     @Test
+    void a_new_master_that_is_only_unready_causes_no_warning_until_that_lasts() {
+        SetFixture set = SetFixture.running(3).with(0, node -> node.readySince = Optional.empty());
+
+        StepUnderTest first = StepUnderTest.of(set, CoordinatorState.fresh(SetFixture.COORDINATOR, set.now));
+        StepUnderTest later = StepUnderTest.of(
+                set.later(Deadlines.FIRST_READINESS), first.step().memory());
+
+        assertThat(first.events()).doesNotContain(Reason.MASTER_SUSPECTED);
+        assertThat(later.events()).contains(Reason.MASTER_SUSPECTED);
+    }
+
+    @Test
     void a_suspected_master_is_checked_more_often_and_stays_master() {
         SetFixture set = SetFixture.running(3).with(0, NodeFixture::silent);
 

@@ -46,6 +46,9 @@ public final class Deadlines {
     /// How long an `Async` election waits for a master that shut down without a successor, unless it is loading.
     public static final Duration STOPPED_MASTER = Duration.ofMinutes(5);
 
+    /// How long after its election a master that answers may be unready without a Warning.
+    public static final Duration FIRST_READINESS = Duration.ofSeconds(15);
+
     /// How long a silent master stays merely suspected while too few voters are left to report it down.
     public static final Duration MISSING_WITNESSES = Duration.ofSeconds(30);
 
