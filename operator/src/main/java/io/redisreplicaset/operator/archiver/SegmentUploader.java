@@ -34,19 +34,19 @@ record SegmentUploader(ArchivedStream stream, Semaphore heapKibibytes) {
         // A retry must send the same file under the same name, and no two encryptions give the same bytes.
         Path packed = entry.file().resolveSibling(entry.file().getFileName() + ".gz");
         String sha256 = Files.exists(packed) ? checksum(packed) : pack(entry.file(), packed);
-        upload(entry.segment().withChecksum(sha256), packed);
+        upload(entry.segment().withChecksum(sha256), packed, sha256);
         Files.delete(packed);
         entry.flushes().forEach(stream::add);
         stream.spool().remove(entry);
     }
 
-    private void upload(Segment segment, Path file) throws IOException, InterruptedException {
+    private void upload(Segment segment, Path file, String sha256) throws IOException, InterruptedException {
         long bytes = Files.size(file);
         int kibibytes = (int) Math.min(MAX_PART_KIBIBYTES, bytes / 1024 + 1);
         heapKibibytes.acquire(kibibytes);
         try (InputStream content = Files.newInputStream(file)) {
             // If the store has a damaged copy, the next audit finds that its size differs.
-            boolean _ = stream.directory().write(segment.path(), content, bytes);
+            boolean _ = stream.directory().write(segment.path(), content, bytes, sha256);
             stream.add(segment, bytes);
         } finally {
             heapKibibytes.release(kibibytes);

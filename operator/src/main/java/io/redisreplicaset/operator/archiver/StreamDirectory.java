@@ -117,9 +117,9 @@ record StreamDirectory(Store store, String path, AgeKeys keys) {
     /// Writes a file whose name determines its content, so that an earlier attempt's file is as good.
     ///
     /// @return false if that file is damaged and cannot be replaced
-    boolean write(String name, InputStream content, long bytes) throws IOException {
+    boolean write(String name, InputStream content, long bytes, String sha256) throws IOException {
         try {
-            String _ = file(name).write(content, bytes);
+            file(name).write(content, bytes, sha256);
             return true;
         } catch (DamagedFileException _) {
             markDamaged(name);

@@ -28,10 +28,23 @@ public record StoredFile(Store store, String path) {
         } catch (IOException refused) {
             String stored = sha256After(refused);
             drain(source, bytes - readBytes[0]);
-            if (!stored.equals(hex(digest))) {
-                throw new DamagedFileException(path + " already exists with other content, and cannot be replaced");
-            }
+            requireSame(stored, hex(digest));
             return stored;
+        }
+    }
+
+    /// Like [#write(InputStream, long)], for content whose SHA-256 is known, so that it is not hashed again.
+    public void write(InputStream content, long bytes, String sha256) throws IOException {
+        try {
+            store.write(path, content, bytes);
+        } catch (IOException refused) {
+            requireSame(sha256After(refused), sha256);
+        }
+    }
+
+    private void requireSame(String stored, String wanted) throws DamagedFileException {
+        if (!stored.equals(wanted)) {
+            throw new DamagedFileException(path + " already exists with other content, and cannot be replaced");
         }
     }
 
