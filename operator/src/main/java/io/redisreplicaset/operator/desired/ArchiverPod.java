@@ -14,7 +14,6 @@ import io.fabric8.kubernetes.api.model.ProbeBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Toleration;
 import io.fabric8.kubernetes.api.model.Volume;
-import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.redisreplicaset.operator.api.ArchivePolicy;
 import io.redisreplicaset.operator.api.BackupPolicy;
 import io.redisreplicaset.operator.api.BackupSubject;
@@ -106,22 +105,12 @@ public final class ArchiverPod {
 
     /// Either kind of volume is deleted with the pod. The next archiver gets the spooled writes from the backlog.
     private static Volume spool(@Nullable SpoolVolumeSpec pvc) {
-        VolumeBuilder volume = new VolumeBuilder().withName(SPOOL_VOLUME);
-        if (pvc == null) {
-            return volume.withNewEmptyDir().endEmptyDir().build();
-        }
-        return volume.withNewEphemeral()
-                .withNewVolumeClaimTemplate()
-                .withNewSpec()
-                .withAccessModes("ReadWriteOnce")
-                .withStorageClassName(pvc.storageClassName())
-                .withNewResources()
-                .addToRequests("storage", Objects.requireNonNullElse(pvc.size(), DEFAULT_SPOOL_SIZE))
-                .endResources()
-                .endSpec()
-                .endVolumeClaimTemplate()
-                .endEphemeral()
-                .build();
+        return pvc == null
+                ? PodVolumes.emptyDir(SPOOL_VOLUME)
+                : PodVolumes.ephemeralPvc(
+                        SPOOL_VOLUME,
+                        Objects.requireNonNullElse(pvc.size(), DEFAULT_SPOOL_SIZE),
+                        pvc.storageClassName());
     }
 
     private static Volume addSource(ContainerBuilder container, RedisReplicaSet set) {

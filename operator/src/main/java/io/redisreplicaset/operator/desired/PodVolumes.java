@@ -10,7 +10,11 @@ final class PodVolumes {
     private PodVolumes() {}
 
     static Volume emptyDir(String name) {
-        return new VolumeBuilder().withName(name).withNewEmptyDir().endEmptyDir().build();
+        return new VolumeBuilder()
+                .withName(name)
+                .withNewEmptyDir()
+                .endEmptyDir()
+                .build();
     }
 
     /// @param storageClass null for the cluster's default

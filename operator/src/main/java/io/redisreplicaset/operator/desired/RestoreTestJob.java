@@ -9,7 +9,6 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Volume;
-import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 import io.redisreplicaset.operator.api.BackupPolicy;
@@ -150,20 +149,7 @@ public record RestoreTestJob(HasMetadata owner, BackupPolicy policy, RestoreTest
         return Optional.ofNullable(spec.volume())
                 .or(() -> largest.filter(_ -> persistence.enabled())
                         .map(size -> new ScratchVolume(size, persistence.storageClassName())))
-                .map(pvc -> new VolumeBuilder()
-                        .withNewEphemeral()
-                        .withNewVolumeClaimTemplate()
-                        .withNewSpec()
-                        .withAccessModes("ReadWriteOnce")
-                        .withStorageClassName(pvc.storageClassName())
-                        .withNewResources()
-                        .addToRequests("storage", pvc.size())
-                        .endResources()
-                        .endSpec()
-                        .endVolumeClaimTemplate()
-                        .endEphemeral())
-                .orElseGet(() -> new VolumeBuilder().withNewEmptyDir().endEmptyDir())
-                .withName(NodeContainer.DATA_VOLUME)
-                .build();
+                .map(pvc -> PodVolumes.ephemeralPvc(NodeContainer.DATA_VOLUME, pvc.size(), pvc.storageClassName()))
+                .orElseGet(() -> PodVolumes.emptyDir(NodeContainer.DATA_VOLUME));
     }
 }
