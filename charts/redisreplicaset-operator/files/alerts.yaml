@@ -19,8 +19,11 @@ groups:
         annotations:
           summary: "{{ $labels.namespace }}/{{ $labels.set }} has no master and failover is blocked. See status.phaseReason for what to restore or approve."
           runbook_url: RUNBOOK.md#rrssetblocked
+      # A short-lived certificate is within a week of its expiry even if it is renewed on time.
       - alert: RrsCertificateEnding
-        expr: rrs_operator_set_certificate_expiry_timestamp_seconds - time() < 7 * 24 * 3600
+        expr: |
+          rrs_operator_set_certificate_expiry_timestamp_seconds - time() < 7 * 24 * 3600
+          unless rrs_operator_set_certificate_overdue_timestamp_seconds - time() > 0
         for: 1h
         labels: {severity: warning}
         annotations:

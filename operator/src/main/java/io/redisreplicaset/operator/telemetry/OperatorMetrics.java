@@ -69,7 +69,7 @@ public final class OperatorMetrics {
     private final ShardedSetGauges shardedSets;
     private final RestoreTestGauges restoreTests;
     private final SetGauges<SetFigures> sets;
-    private final SetGauges<Instant> certificates;
+    private final SetGauges<CertificateTimes> certificates;
     private final Map<Boolean, Timer> probes = new ConcurrentHashMap<>();
     private final AtomicInteger leads = new AtomicInteger();
 
@@ -115,10 +115,11 @@ public final class OperatorMetrics {
         sets.update(set, figures);
     }
 
-    /// Updates the gauge rrs_operator_set_certificate_expiry_timestamp_seconds{namespace,set}, or removes it if the
-    /// replica set has no certificate.
-    public void certificateExpiry(SetReference set, Optional<Instant> end) {
-        end.ifPresentOrElse(at -> certificates.update(set, at), () -> certificates.forget(set));
+    public record CertificateTimes(Instant renewalOverdueAt, Instant notAfter) {}
+
+    /// Updates the gauges of a replica set's certificate, or removes them if it has none.
+    public void certificateExpiry(SetReference set, Optional<CertificateTimes> times) {
+        times.ifPresentOrElse(known -> certificates.update(set, known), () -> certificates.forget(set));
     }
 
     public RestoreTestGauges restoreTests() {
@@ -220,7 +221,13 @@ public final class OperatorMetrics {
         sets.defineFlag(
                 "unattended", "1 while the set is paused or its spec is invalid.", isIn(Phase.PAUSED, Phase.INVALID));
         certificates.define(
-                "expiry.timestamp.seconds", "Expiry time of the data nodes' certificate.", Instant::getEpochSecond);
+                "expiry.timestamp.seconds",
+                "Expiry time of the data nodes' certificate.",
+                times -> times.notAfter().getEpochSecond());
+        certificates.define(
+                "overdue.timestamp.seconds",
+                "Time at which the certificate's renewal is overdue: 1/6 of its lifetime remains.",
+                times -> times.renewalOverdueAt().getEpochSecond());
         // Exported to Prometheus as rrs_operator_set_backup_last_success_timestamp_seconds{namespace,set}.
         backups.define(
                 "last.success.timestamp.seconds",

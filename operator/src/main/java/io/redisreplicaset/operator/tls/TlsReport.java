@@ -46,12 +46,16 @@ public record TlsReport(boolean isReady, String reason, String message, Optional
                     + wanted.clientAuth().directive();
             return new TlsReport(false, "Migrating", message, Optional.empty());
         }
-        Instant end = given.get().notAfter();
-        Duration life = Duration.between(Credentials.begin(given.get().leaf()), end);
-        String message = "The certificate expires at " + end;
-        return now.plus(life.dividedBy(EXPIRY_WARNING_DIVISOR)).isAfter(end)
+        String message = "The certificate expires at " + given.get().notAfter();
+        return now.isAfter(renewalOverdueAt(given.get()))
                 ? warning(true, Reason.CERTIFICATE_EXPIRING, message + ", and was not renewed")
                 : new TlsReport(true, "CertificateInForce", message, Optional.empty());
+    }
+
+    /// The time from which a certificate that is still in use shows that its renewal has failed.
+    public static Instant renewalOverdueAt(Credentials certificate) {
+        Duration life = Duration.between(Credentials.begin(certificate.leaf()), certificate.notAfter());
+        return certificate.notAfter().minus(life.dividedBy(EXPIRY_WARNING_DIVISOR));
     }
 
     private static TlsReport warning(boolean isReady, Reason reason, String message) {

@@ -14,6 +14,7 @@ import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.RestoreTestStatus;
 import io.redisreplicaset.operator.api.SpecYaml;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
+import io.redisreplicaset.operator.telemetry.OperatorMetrics.CertificateTimes;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics.SetFigures;
 import io.redisreplicaset.operator.telemetry.SetReference;
 import java.io.IOException;
@@ -83,7 +84,7 @@ final class MonitoringIT {
         OperatorMetrics metrics = new OperatorMetrics(registry);
         SetReference cache = new SetReference("shop", "cache", "uid", "RedisReplicaSet");
         metrics.update(cache, new SetFigures(Phase.RUNNING, 3, RedisReplicaSetStatus.empty()));
-        metrics.certificateExpiry(cache, Optional.of(Instant.EPOCH));
+        metrics.certificateExpiry(cache, Optional.of(new CertificateTimes(Instant.EPOCH, Instant.EPOCH)));
         metrics.shardedSets().update(SpecYaml.shardedSet("orders", "shards: 3"));
         metrics.updateBackups(cache, Optional.empty(), Optional.empty());
         metrics.updateArchive(cache, false, Optional.empty());

@@ -11,6 +11,7 @@ import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.RestoreTestStatus;
 import io.redisreplicaset.operator.api.SpecYaml;
+import io.redisreplicaset.operator.telemetry.OperatorMetrics.CertificateTimes;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics.FailoverFigures;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics.SetFigures;
 import java.time.Duration;
@@ -35,7 +36,7 @@ final class MetricsPageTest {
         SetReference set = new SetReference("shop", "cache", "uid", "RedisReplicaSet");
         Duration some = Duration.ofMillis(1);
         metrics.update(set, new SetFigures(Phase.RUNNING, 3, RedisReplicaSetStatus.empty()));
-        metrics.certificateExpiry(set, Optional.of(Instant.EPOCH));
+        metrics.certificateExpiry(set, Optional.of(new CertificateTimes(Instant.EPOCH, Instant.EPOCH)));
         metrics.shardedSets().update(SpecYaml.shardedSet("orders", "shards: 3"));
         metrics.updateBackups(set, Optional.of(Instant.EPOCH), Optional.empty());
         metrics.updateArchive(set, true, Optional.of(Instant.EPOCH));

@@ -11,6 +11,7 @@ import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.SetCondition;
+import io.redisreplicaset.operator.telemetry.OperatorMetrics.CertificateTimes;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics.FailoverFigures;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics.SetFigures;
 import io.redisreplicaset.operator.topology.model.FailoverTimeline;
@@ -62,12 +63,13 @@ final class OperatorMetricsTest {
     @Test
     void exports_the_expiry_of_a_certificate_while_it_exists() {
         metrics.update(CACHE, figures(Phase.RUNNING));
-        metrics.certificateExpiry(CACHE, Optional.of(Instant.ofEpochSecond(5)));
-        metrics.certificateExpiry(CACHE, Optional.of(Instant.ofEpochSecond(7)));
+        metrics.certificateExpiry(CACHE, Optional.of(new CertificateTimes(Instant.EPOCH, Instant.ofEpochSecond(5))));
+        metrics.certificateExpiry(CACHE, Optional.of(new CertificateTimes(Instant.EPOCH, Instant.ofEpochSecond(7))));
 
         assertThat(lines())
                 .contains(
-                        "rrs_operator_set_certificate_expiry_timestamp_seconds{namespace=\"shop\",set=\"cache\"} 7.0");
+                        "rrs_operator_set_certificate_expiry_timestamp_seconds{namespace=\"shop\",set=\"cache\"} 7.0",
+                        "rrs_operator_set_certificate_overdue_timestamp_seconds{namespace=\"shop\",set=\"cache\"} 0.0");
 
         metrics.forget(CACHE);
 
@@ -163,7 +165,7 @@ final class OperatorMetricsTest {
     @Test
     void every_documented_metric_is_exported() {
         metrics.update(CACHE, figures(Phase.RUNNING));
-        metrics.certificateExpiry(CACHE, Optional.of(Instant.EPOCH));
+        metrics.certificateExpiry(CACHE, Optional.of(new CertificateTimes(Instant.EPOCH, Instant.EPOCH)));
         metrics.reconciled("failed", Duration.ZERO);
         Set<String> named = Pattern.compile("rrs_operator_\\w+")
                 .matcher(new CommittedFile("docs/monitoring.md").text())

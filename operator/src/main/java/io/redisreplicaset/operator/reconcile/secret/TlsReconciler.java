@@ -16,8 +16,8 @@ import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.reconcile.kube.ReconcilePredicate;
 import io.redisreplicaset.operator.reconcile.pod.SetPods;
+import io.redisreplicaset.operator.telemetry.OperatorMetrics.CertificateTimes;
 import io.redisreplicaset.operator.telemetry.SetReference;
-import io.redisreplicaset.operator.tls.Credentials;
 import io.redisreplicaset.operator.tls.Pem;
 import io.redisreplicaset.operator.tls.Rollover;
 import io.redisreplicaset.operator.tls.TlsReport;
@@ -136,7 +136,9 @@ public final class TlsReconciler {
         env.metrics()
                 .certificateExpiry(
                         SetReference.of(set),
-                        report.flatMap(_ -> secrets.deployed()).map(Credentials::notAfter));
+                        report.flatMap(_ -> secrets.deployed())
+                                .map(deployed -> new CertificateTimes(
+                                        TlsReport.renewalOverdueAt(deployed), deployed.notAfter())));
     }
 
     /// Returns why the last [#reconcile] had no usable certificate, if so.
