@@ -51,7 +51,7 @@ final class SetsFaults {
         }
     }
 
-    private void rollingUpdate(SimCluster set) {
+    void rollingUpdate(SimCluster set) {
         world.trace().add("faults", "rolling update", set.name());
         for (Pod pod : set.pods()) {
             new Faults(world, set).delete(pod);

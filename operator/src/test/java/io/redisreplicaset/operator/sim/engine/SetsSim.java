@@ -184,13 +184,21 @@ final class SetsSim {
         }
         for (SimCluster set : all) {
             if (set.source().is(SourceState.YIELDED) && primary.source().names(set)) {
-                world.trace().count("failback", 1);
-                set.source().name(primary);
-                checks.awaitFollowing(set);
+                failBack(set);
             } else if (set.source().is(SourceState.YIELDED)) {
                 replace(set);
             }
         }
+    }
+
+    /// After a rolling update the successor has another replication ID and no backlog, so a full sync is needed.
+    private void failBack(SimCluster set) {
+        if (time.oneIn(3)) {
+            faults.rollingUpdate(primary);
+        }
+        world.trace().count("failback", 1);
+        set.source().name(primary);
+        checks.awaitFollowing(set);
     }
 
     private boolean mayFollowThroughPredecessor(SimCluster set) {
@@ -199,11 +207,18 @@ final class SetsSim {
                         source -> set.source().names(source) && primary.source().names(source));
     }
 
+    /// The status lags behind a full sync, which renames the data. The operator then refuses the approval, and the user
+    /// repeats it with the new name.
     private void replace(SimCluster set) {
         set.source().expectDivergence();
         set.source().name(primary);
         time.runFor(time.oneIn(2) ? 0 : SECOND);
         set.source().approveReplacement();
+        checks.awaitAnswers();
+        if (set.source().wasApprovalOutdated()) {
+            world.trace().add(set.name(), "outdated approval", "the user repeats it");
+            set.source().approveReplacement();
+        }
         checks.awaitFollowing(set);
         set.source().replaced();
     }

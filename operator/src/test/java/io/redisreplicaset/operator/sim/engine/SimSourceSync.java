@@ -74,7 +74,7 @@ final class SimSourceSync {
             case SourcePlan.Withdraw(String annotation, Optional<Action.Emit> event) -> {
                 event.ifPresent(
                         emit -> world.trace().add(cluster.name(), emit.reason().name(), emit.message()));
-                resource.remove(annotation);
+                resource.withdraw(annotation);
             }
             case SourcePlan.Order(List<String> words, Optional<String> usesUp) -> {
                 world.trace().add(cluster.name(), "command", "SOURCE " + String.join(" ", words));

@@ -12,7 +12,6 @@ import io.redisreplicaset.operator.topology.model.WriteFence;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 /// The parts of a set's resource that concern its source: `spec.source`, the annotations and the status.
@@ -24,6 +23,8 @@ final class SourceResource {
     private Optional<DesiredSource.Source> spec = Optional.empty();
     private RedisReplicaSetStatus status = RedisReplicaSetStatus.empty();
     private boolean mayDiverge;
+    private boolean isFailingBack;
+    private Optional<String> refusedName = Optional.empty();
 
     SourceResource(Trace trace, String name) {
         this.trace = trace;
@@ -60,8 +61,25 @@ final class SourceResource {
     }
 
     void approveReplacement() {
-        SourceStatus shown = Objects.requireNonNull(status.source());
-        annotate(DesiredSource.REPLACE_DATA, Objects.requireNonNull(shown.dataName()));
+        refusedName = Optional.empty();
+        annotate(DesiredSource.REPLACE_DATA, dataName().orElseThrow());
+    }
+
+    private Optional<String> dataName() {
+        return Optional.ofNullable(status.source()).map(SourceStatus::dataName);
+    }
+
+    /// Whether the operator has refused the last approval, and the status shows that the data has another name.
+    boolean wasApprovalOutdated() {
+        return refusedName.isPresent() && !refusedName.equals(dataName());
+    }
+
+    /// Removes an annotation that the operator has refused, or whose request is done.
+    void withdraw(String annotation) {
+        if (annotation.equals(DesiredSource.REPLACE_DATA)) {
+            refusedName = Optional.ofNullable(annotations.get(annotation));
+        }
+        annotations.remove(annotation);
     }
 
     private void annotate(String annotation, String value) {
@@ -104,8 +122,10 @@ final class SourceResource {
         status = next;
         state().filter(_ -> !state().equals(before))
                 .ifPresent(state -> trace.add(name, "source " + state.word(), message));
+        isFailingBack = is(SourceState.YIELDED) || (isFailingBack && !is(SourceState.FOLLOWING));
         if (is(SourceState.DIVERGED) && !mayDiverge) {
-            throw new AssertionError(name + " is Diverged after lossless events: " + message);
+            throw new AssertionError(name + " is Diverged after lossless events"
+                    + (isFailingBack ? ", in a failback: " : ": ") + message);
         }
     }
 }
