@@ -101,7 +101,14 @@ record RevertedFix(String fault, Simulation simulation, String symptom, List<Sou
             new RevertedFix(
                     "a failback diverges after restarts of the successor",
                     SETS,
-                    "Diverged after lossless events",
+                    "Diverged after lossless events, in a failback",
+                    // Both the takeover record and `repl_forks` prove a failback. 0.4.0 read only `master_replid2`.
+                    new SourceEdit(
+                            "datanode.source.SourceInfo",
+                            "return forks.include(",
+                            "boolean isFailback = takeover.map(Takeover::position).equals(Optional.of(held));"
+                                    + " return (isFailback ? new Forks(forks.all().stream().limit(1).toList()) : forks)"
+                                    + ".include("),
                     new SourceEdit(
                             "datanode.source.SourceInfo",
                             "takeover.filter(last -> last.position().includes(held)).isPresent()",

@@ -6,9 +6,11 @@ import java.io.IOException;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,8 +20,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Searches the seeds from 1 on, and prints the first that finds each fault. `-Dsim.fault=<text>` selects the faults
-/// whose description has that text.
+/// whose description has that text, and `-Dsim.first=<seed>` another start.
+///
+/// A fault can fail several checks, and the seed decides which comes first. So the search goes on until a failure has
+/// the fault's own symptom.
 final class RevertedFixIT {
+    private static final long FIRST = Long.getLong("sim.first", 1);
+
     static Stream<RevertedFix> fixes() {
         return Stream.of(RevertedFix.OF_ONE_SET, RevertedFix.OF_SEVERAL_SETS)
                 .flatMap(List::stream)
@@ -38,22 +45,28 @@ final class RevertedFixIT {
     @ParameterizedTest
     @MethodSource("fixes")
     @Tag("long")
-    @Timeout(value = 30, unit = TimeUnit.MINUTES)
+    @Timeout(value = 60, unit = TimeUnit.MINUTES)
     void random_seeds_find_the_fault(RevertedFix fix, @TempDir Path classes, @TempDir Path volumes)
             throws IOException, ReflectiveOperationException {
+        Pattern symptom = Pattern.compile(fix.symptom());
+        List<String> otherFailures = new ArrayList<>();
         try (URLClassLoader faulty = EditedProgram.load(fix.edits(), classes)) {
-            for (long seed = 1; seed <= fix.simulation().maxSeeds(); seed++) {
+            for (long seed = FIRST; seed < FIRST + fix.simulation().maxSeeds(); seed++) {
                 Optional<String> failure = fix.simulation().failure(faulty, seed, volumes);
-                if (failure.isPresent()) {
+                if (failure.isEmpty()) {
+                    continue;
+                }
+                assertThat(fix.simulation().failure(getClass().getClassLoader(), seed, volumes))
+                        .as("seed %d fails without any edit, so the simulation has found another fault", seed)
+                        .isEmpty();
+                if (symptom.matcher(failure.get()).find()) {
                     System.out.println("simulation: seed " + seed + " finds that " + fix + ": " + failure.get());
-                    assertThat(failure.get()).containsPattern(fix.symptom());
-                    assertThat(fix.simulation().failure(getClass().getClassLoader(), seed, volumes))
-                            .as("the same seed with the fix")
-                            .isEmpty();
                     return;
                 }
+                otherFailures.add(failure.get());
             }
         }
-        throw new AssertionError("none of " + fix.simulation().maxSeeds() + " seeds finds that " + fix);
+        throw new AssertionError("none of " + fix.simulation().maxSeeds() + " seeds finds that " + fix
+                + ". Failures with another symptom: " + otherFailures);
     }
 }

@@ -22,9 +22,11 @@ enum Simulation {
         this.needsFiles = needsFiles;
     }
 
-    /// The limit of a search. A seed with files costs about thirty times as much as one of the failover model.
+    /// The limit of a search. Every change of the data node changes the runs with files, so their limit leaves a
+    /// margin: it misses a fault that one seed in forty finds in fewer than 1 of 1,000 searches. Such a seed costs
+    /// about thirty times as much as one of the failover model.
     int maxSeeds() {
-        return needsFiles ? 100 : 3_000;
+        return needsFiles ? 300 : 3_000;
     }
 
     /// Runs a seed on the classes of `program`, and returns the first line of its failure.
