@@ -56,6 +56,7 @@ final class MaintenanceAnnotationsIT {
             assertThat(here.call(set.master(), "GET", "key")).isEqualTo("kept");
 
             set.awaitRunning();
+            set.assertNoWarnings();
             new VerifyChecks(here, disks).findOneChangedValue();
         }
     }

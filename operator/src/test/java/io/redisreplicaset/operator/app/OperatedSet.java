@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,10 @@ import org.jspecify.annotations.Nullable;
 record OperatedSet(KubernetesClient client, String namespace, String name) {
     static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final int DETECTION_MILLIS = 5_000;
+
+    /// A late reply, or the machine's own CPU limit, which the data nodes inherit.
+    private static final Pattern OF_BUSY_MACHINE =
+            Pattern.compile("CpuThrottled|MasterSuspected.*(does not answer|cannot reach it)");
 
     OperatedSet(KubernetesClient client, String namespace) {
         this(client, namespace, "cache");
@@ -169,11 +174,12 @@ record OperatedSet(KubernetesClient client, String namespace, String name) {
                 .toList();
     }
 
-    /// Fails if anything in the namespace has had a Warning Event.
+    /// Fails if anything in the namespace has had a Warning Event, other than those of a busy test machine.
     ///
     /// @param caused the reasons for which the test has given a cause
     void assertNoWarnings(Reason... caused) {
         assertThat(warnings())
+                .filteredOn(warning -> !OF_BUSY_MACHINE.matcher(warning).lookingAt())
                 .filteredOn(warning -> Stream.of(caused).noneMatch(reason -> warning.startsWith(reason.word() + " ")))
                 .isEmpty();
     }

@@ -122,6 +122,7 @@ final class OperatorIT {
                         .map(FullSyncStatus::reason)
                         .containsExactly("NoHistory", "NoHistory"));
         assertNothingIsWritten();
+        set.assertNoWarnings();
     }
 
     @Test
@@ -241,6 +242,7 @@ final class OperatorIT {
         assertThat(made).hasSize(4);
         await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(set.status().image()).isEqualTo(image));
+        set.assertNoWarnings();
     }
 
     private static String image(Pod pod) {
@@ -359,11 +361,13 @@ final class OperatorIT {
                     .ignoreExceptions()
                     .until(() -> set.masterEndpoint().equals("cache-0"));
         }
+        set.assertNoWarnings();
     }
 
     @Test
     void services_pdb_and_network_policy_track_the_spec() {
         new ChildResourceChecks(set).childrenFollowTheSpec();
+        set.assertNoWarnings();
     }
 
     @Test
