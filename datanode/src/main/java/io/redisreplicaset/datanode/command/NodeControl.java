@@ -15,7 +15,9 @@ public interface NodeControl {
     MemoryUsage memory();
 
     /// Runs the queued commands of a client's transaction, writing one reply each into the invocation's reply.
-    void runTransaction(Invocation exec, Transaction transaction);
+    ///
+    /// @return false if the transaction has had no effect, and will run again when there is memory for it
+    boolean runTransaction(Invocation exec, Transaction transaction);
 
     /// CLIENT PAUSE: postpones requests until `endMillis`.
     ///

@@ -33,8 +33,8 @@ record EngineControl(
         Cron cron)
         implements NodeControl {
     @Override
-    public void runTransaction(Invocation exec, Transaction transaction) {
-        dispatcher.runTransaction(exec, transaction);
+    public boolean runTransaction(Invocation exec, Transaction transaction) {
+        return dispatcher.runTransaction(exec, transaction);
     }
 
     @Override

@@ -96,6 +96,7 @@ public final class Sessions {
     public void disconnected(Client client) {
         node.clients().remove(client);
         memoryLimits.use().recount(client, true);
+        memoryLimits.writeThrottle().waits().forget(client);
         limit.onDisconnect(client);
         node.pubSubOf(client).unsubscribeAll(client);
         node.watches().unwatchAll(client);

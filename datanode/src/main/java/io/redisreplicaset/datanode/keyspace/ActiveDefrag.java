@@ -20,6 +20,7 @@ final class ActiveDefrag {
     private final Records records;
     private final StoredKey view;
     private boolean isRunning;
+    private long passesBegun;
     private int database;
     private int bucket;
     private boolean hasScannedAllKeys;
@@ -39,6 +40,10 @@ final class ActiveDefrag {
         return isRunning;
     }
 
+    long passesBegun() {
+        return passesBegun;
+    }
+
     /// Ends a pass that a snapshot has cut short, so that the next one can begin.
     void endIfInterrupted() {
         if (isRunning && !memory.isCompacting()) {
@@ -48,6 +53,7 @@ final class ActiveDefrag {
 
     /// Starts a new defragmentation pass, if there is anything to move.
     void begin(boolean isThorough) {
+        passesBegun++;
         isRunning = memory.beginCompaction(isThorough);
         database = 0;
         bucket = 0;

@@ -296,6 +296,11 @@ public final class Keyspace {
         return compaction.isRunning();
     }
 
+    /// The number of defragmentation passes so far, including the running one and those with nothing to move.
+    public long compactionsBegun() {
+        return compaction.passesBegun();
+    }
+
     /// Does one step of active defragmentation.
     public void compact() {
         compaction.step(contents, BUCKETS_PER_SLICE);

@@ -8,6 +8,8 @@ import io.redisreplicaset.datanode.resp.RespWriter;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Iterator;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /// Requests in their wire form, which is far more compact than an object for each. Full blocks move off the heap.
@@ -79,10 +81,21 @@ final class RequestQueue {
     }
 
     /// Like [#forEach], but frees each block before its requests are visited, so that they can use its memory.
-    void drain(Consumer<Request> visitor) {
-        while (!parts.isEmpty()) {
-            visit(parts.getFirst(), visitor, true);
-            free(parts.removeFirst());
+    ///
+    /// @param keeps whether the visited requests may still be needed. Once false, it must stay false
+    void drain(BooleanSupplier keeps, Consumer<Request> visitor) {
+        int kept = 0;
+        for (Iterator<Part> unvisited = parts.iterator(); unvisited.hasNext() && keeps.getAsBoolean(); kept++) {
+            visit(unvisited.next(), visitor, false);
+        }
+        if (kept < parts.size() || !keeps.getAsBoolean()) {
+            for (int i = 0; i < kept; i++) {
+                free(parts.removeFirst());
+            }
+            while (!parts.isEmpty()) {
+                visit(parts.getFirst(), visitor, true);
+                free(parts.removeFirst());
+            }
         }
         parse(open.buffer(), open.length(), visitor);
     }

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /// The commands between MULTI and EXEC.
@@ -127,9 +128,9 @@ public final class Transaction {
         requests.forEach(withSpec(visitor));
     }
 
-    /// Like [#forEach], but frees the commands on the way.
-    public void drain(BiConsumer<CommandSpec, Request> visitor) {
-        requests.drain(withSpec(visitor));
+    /// Like [#forEach], but frees the commands on the way, once `keeps` is false.
+    public void drain(BooleanSupplier keeps, BiConsumer<CommandSpec, Request> visitor) {
+        requests.drain(keeps, withSpec(visitor));
     }
 
     private Consumer<Request> withSpec(BiConsumer<CommandSpec, Request> visitor) {

@@ -22,6 +22,7 @@ import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.expiry.Expiry;
 import io.redisreplicaset.datanode.engine.limits.AtomicWork;
 import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
+import io.redisreplicaset.datanode.engine.limits.WriteAttempt;
 import io.redisreplicaset.datanode.engine.port.Clock;
 import io.redisreplicaset.datanode.engine.propagation.Propagation;
 import io.redisreplicaset.datanode.engine.propagation.WritePath;
@@ -31,6 +32,7 @@ import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RespOverflowException;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /// Processes a request: looks up its command, checks whether it may run now, and executes it.
@@ -56,6 +58,7 @@ public final class Dispatcher {
     private final RequestProgress progress;
     private final RequestMemory requestMemory;
     private final AtomicWork work;
+    private final WriteAttempt attempt;
     private final TrafficStats traffic;
     private final TrafficRecorder trafficRecorder;
 
@@ -110,6 +113,7 @@ public final class Dispatcher {
         this.failures = new CommandFailures(node, memoryLimits);
         this.requestMemory = new RequestMemory(memoryLimits.reservations(), node.keyspace(), writePath.propagation());
         this.work = memoryLimits.reservations().work();
+        this.attempt = memoryLimits.reservations().attempt();
         this.traffic = node.traffic();
         this.trafficRecorder = new TrafficRecorder(traffic, clock);
         this.expiry = expiry;
@@ -216,9 +220,7 @@ public final class Dispatcher {
                     ? holdRules.reasonToHold(client, flags, request, burst.nowMillis, burst.lastNanos)
                     : HoldReason.CLUSTER;
             if (reason != null) {
-                node.clients().held(client, reason);
-                QueryBufferBudget queryBudget = node.clients().queryBufferBudget();
-                client.block(new BlockReason.Postponed(queryBudget.keep(request), flags, queryBudget, reason));
+                hold(client, flags, request, reason);
                 return;
             }
             if (scriptYield.refuses(spec)) {
@@ -230,14 +232,21 @@ public final class Dispatcher {
             } else if (scriptYield.isActive()) {
                 call(client, command, spec, request, replyTarget, burst.invocation);
             } else {
-                if (HoldRules.mayWrite(flags) && !node.clients().admitWrite(client)) {
-                    throw refuseAbandoned(client);
+                if (HoldRules.mayWrite(flags)) {
+                    beginWrite(client, spec);
                 }
                 progress.begin();
                 work.reset();
                 client.pushes().deferAnnouncements(ownMessages);
                 call(client, command, spec, request, replyTarget, burst.invocation);
                 commit(client, spec, replyTarget, replyMark);
+                if (attempt.isPostponed() && !client.isClosing()) {
+                    replyTarget.truncate(replyMark);
+                    client.pushes().endDeferral();
+                    memoryLimits.reservations().endRequest();
+                    hold(client, flags, request, HoldReason.MEMORY);
+                    return;
+                }
             }
         } catch (ErrorReply refused) {
             failures.recordError(client, spec, request, refused.text());
@@ -255,16 +264,28 @@ public final class Dispatcher {
             memoryLimits.reservations().endRequest();
             node.invalidations().afterCommand(client, spec);
         }
+        memoryLimits.writeThrottle().waits().forget(client);
         client.endWaitIfSending();
         if (burst.lastNanos - burst.readNanos >= CLOCK_READING_NANOS) {
             readClocks();
         }
     }
 
-    private ErrorReply refuseAbandoned(Client client) {
-        memoryLimits.report().abandoned(client);
-        client.closeAfterReply();
-        return new ErrorReply(OvertakenWrite.ERROR);
+    private void hold(Client client, EffectiveFlags flags, Request request, HoldReason reason) {
+        node.clients().held(client, reason);
+        QueryBufferBudget queryBudget = node.clients().queryBufferBudget();
+        client.block(new BlockReason.Postponed(queryBudget.keep(request), flags, queryBudget, reason));
+    }
+
+    private void beginWrite(Client client, CommandSpec spec) {
+        if (!node.clients().admitWrite(client)) {
+            memoryLimits.report().abandoned(client);
+            client.closeAfterReply();
+            throw new ErrorReply(OvertakenWrite.ERROR);
+        }
+        if (HoldRules.mayPostpone(client, spec)) {
+            attempt.begin(client);
+        }
     }
 
     /// Propagates the request's writes. If this master was demoted during the request, the new master may never get
@@ -383,13 +404,30 @@ public final class Dispatcher {
             run(handler, in, reply);
         } catch (ErrorReply failed) {
             // Side effects from before the failure, such as deleting an expired key, remain.
-            failures.fail(in, replyMark, failed);
+            fail(in, replyMark, failed);
         } catch (MemoryRefusedException refused) {
-            failures.fail(in, replyMark, ErrorReply.memoryRefused());
+            fail(in, replyMark, ErrorReply.memoryRefused());
         } catch (RespOverflowException tooLarge) {
             failures.failOverflow(in, replyMark, mayAbortReply(in) && tooLarge.wantedBytes() > maxOutputBytes);
         }
-        finish(client, spec, request, in, reply.length() - replyMark);
+        if (attempt.isPostponed()) {
+            node.keyspace().endCommand();
+        } else {
+            finish(client, spec, request, in, reply.length() - replyMark);
+        }
+    }
+
+    private void fail(Invocation in, int replyMark, ErrorReply failure) {
+        if (failure.lacksMemory() && !attempt.isPostponed() && !scriptYield.isActive() && !hasChanged(in)) {
+            attempt.tryPostpone();
+        }
+        if (!attempt.isPostponed()) {
+            failures.fail(in, replyMark, failure);
+        }
+    }
+
+    private static boolean hasChanged(Invocation in) {
+        return in.dirty() > 0 || in.changes().areAny();
     }
 
     /// Runs the command's handler. A read is aborted once its reply exceeds the hard output buffer limit, since its
@@ -425,6 +463,13 @@ public final class Dispatcher {
         if (in.isInTransaction() && in.dirty() > 0 && spec.has(CommandFlag.WRITE) && !client.isUpstream()) {
             work.wrote(node.keyspace().memory().compactedBytes());
         }
+        // A command that neither reads nor writes keys may have another effect, as PUBLISH and SELECT have.
+        if (in.isInTransaction()
+                && (hasChanged(in)
+                        || work.hasLackedMemory()
+                        || !(spec.has(CommandFlag.READONLY) || spec.has(CommandFlag.WRITE)))) {
+            attempt.hadEffect();
+        }
         propagation.gather(in);
         if (!client.isUpstream()) {
             if (!scriptYield.isActive() && (in.dirty() > 0 || propagation.hasGathered())) {
@@ -457,12 +502,18 @@ public final class Dispatcher {
 
     /// EXEC: runs the queued commands, with one reply each. A transaction with writes stops at a command that lacks
     /// memory, because its later commands may rely on that one.
-    public void runTransaction(Invocation exec, Transaction transaction) {
+    ///
+    /// @return false if it is postponed, and still has all its commands
+    public boolean runTransaction(Invocation exec, Transaction transaction) {
         boolean writes = transaction.has(CommandFlag.WRITE) || transaction.has(CommandFlag.RUNS_SCRIPT);
         boolean[] hasEffects = {false};
         // Do not replicate EXEC itself: each queued write is buffered for replication.
         exec.propagateNothing();
-        transaction.drain((spec, request) -> {
+        BooleanSupplier keeps = () -> attempt.isPostponed() || attempt.isRepeatable();
+        transaction.drain(keeps, (spec, request) -> {
+            if (attempt.isPostponed()) {
+                return;
+            }
             if (writes && work.hasLackedMemory()) {
                 exec.reply().replaceWithError(exec.reply().length(), "OOM not run");
                 return;
@@ -470,14 +521,18 @@ public final class Dispatcher {
             runQueued(exec, spec, request);
             hasEffects[0] |= !work.hasLackedMemory() && !spec.has(CommandFlag.READONLY);
         });
+        if (attempt.isPostponed()) {
+            return false;
+        }
         if (writes && work.hasLackedMemory() && !work.hasWritten()) {
             if (hasEffects[0]) {
                 failures.endedInPart(exec.client());
-                return;
+                return true;
             }
             throw new ErrorReply(CommandFailures.EXEC_ABORT
                     + ErrorReply.noMemory("one of its commands").text());
         }
+        return true;
     }
 
     private void runQueued(Invocation exec, CommandSpec spec, Request request) {

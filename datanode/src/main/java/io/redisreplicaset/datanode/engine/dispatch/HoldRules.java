@@ -130,13 +130,10 @@ public final class HoldRules {
     private boolean waitsForMemory(Client client, EffectiveFlags flags, Request request) {
         WriteThrottle throttle = memoryLimits.writeThrottle();
         if (mayWrite(flags)
-                && (throttle.holds(client, request) || throttle.holdsExtended(client, flags.spec(), request))) {
+                && (throttle.holds(client, request) || throttle.holdsGrowth(client, flags.spec(), request))) {
             return true;
         }
-        // EXEC is refused before it could wait, so keys are evicted while its commands are queued.
-        Transaction transaction = client.transaction();
-        long queuedBytes = transaction == null ? 0 : transaction.addedBytes();
-        return flags.spec().has(CommandFlag.DENYOOM) && throttle.demand().holds(queuedBytes + request.argumentBytes());
+        return flags.spec().has(CommandFlag.DENYOOM) && throttle.holdsForEviction(client, flags.spec(), request);
     }
 
     /// Whether the request may have to serve other connections while it runs: during a long script, or a rollback.
@@ -155,6 +152,11 @@ public final class HoldRules {
     /// nothing, since their replies would wait for the quorum anyway.
     private boolean awaitsFirstCommit(long nowNanos) {
         return writePath.mastership().isNew(nowNanos) && writePath.replyGate().hasCommittedNothing();
+    }
+
+    /// Whether a write that lacks memory while it runs may be held for [HoldReason#MEMORY], and run again.
+    static boolean mayPostpone(Client client, CommandSpec spec) {
+        return mayWait(client, spec) && !client.isRetrying() && !client.isControl();
     }
 
     private static boolean mayWait(Client client, CommandSpec spec) {

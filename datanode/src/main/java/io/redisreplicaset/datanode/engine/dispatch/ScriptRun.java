@@ -151,6 +151,9 @@ final class ScriptRun implements ScriptHost {
         }
         client.protocol(reply.protocol());
         lastCommandEndNanos = dispatcher.runForScript(client, command, request, reply);
+        if (reservations.attempt().isPostponed()) {
+            throw new ScriptKilledException("OOM the script waits for memory, and will run again");
+        }
         if (spec.has(CommandFlag.READONLY)) {
             clientState.invalidations().recordRead(caller, spec, request);
         }

@@ -24,7 +24,6 @@ public final class EvictionDemand {
     private final Keyspace keyspace;
     private long wantedBytes;
     private boolean isExhausted;
-    private boolean hasEvictedForAllocation;
 
     EvictionDemand(MemoryUse use, Keyspace keyspace) {
         this.use = use;
@@ -33,85 +32,109 @@ public final class EvictionDemand {
 
     /// Whether a write that adds `bytes` to the data set must wait for eviction. If so, that is demanded.
     public boolean holds(long bytes) {
-        return holds(bytes, 0);
+        long space = spaceToEvictFor(bytes, 0);
+        demand(space);
+        return space > 0;
     }
 
-    /// Like [#holds], for a write that allocates all of `bytes` anew. It cannot use the fragmented memory that evicted
-    /// keys leave, so it then waits for one pass of defragmentation.
-    boolean holdsAllocation(long bytes) {
-        if (bytes < SnapshotThrottle.LARGE_BYTES || !use.evictsKeys()) {
-            return false;
-        }
-        use.measure();
-        if (holds(bytes, bytes)) {
-            hasEvictedForAllocation = true;
-            return true;
-        }
-        if (isFree(bytes)) {
-            hasEvictedForAllocation = false;
-            return false;
-        }
-        if (hasEvictedForAllocation) {
-            hasEvictedForAllocation = beginDefragmentation();
-        }
-        return keyspace.isCompacting() && !keyspace.memory().hasSnapshot();
+    /// The largest write for which keys are evicted.
+    long maxWriteBytes() {
+        return use.maxBytes() - SLACK_BYTES - 1;
     }
 
-    /// Returns the condition under which a large argument must wait before it is received. It also waits for
-    /// defragmentation, because it cannot use the fragmented memory that evicted keys leave. A snapshot blocks
-    /// that, so an expendable one is ended.
+    Wait newWait() {
+        return new Wait();
+    }
+
+    /// The wait of one write that allocates its memory anew. It cannot use the fragmented memory that evicted keys
+    /// leave, so a whole pass of defragmentation follows the eviction. A snapshot blocks that, so an expendable one is
+    /// ended.
+    final class Wait {
+        /// Other writes can make eviction resume after each pass.
+        private static final int MAX_PASSES = 4;
+
+        private boolean needsPass = true;
+        private int passes;
+
+        /// The number of the awaited pass in [Keyspace#compactionsBegun].
+        private long awaitedPass = -1;
+
+        private long demandedBytes;
+        private boolean isInVain;
+
+        /// See [EvictionDemand#spaceToEvictFor].
+        boolean holds(long bytes, long freeBytes) {
+            long space = spaceToEvictFor(bytes, freeBytes);
+            if (space > 0) {
+                demandedBytes = space;
+                needsPass = true;
+                keyspace.memory().endExpendableSnapshot();
+            }
+            isInVain |= isExhausted;
+            boolean holds = space > 0 || (!isFree(freeBytes) && defragments(freeBytes));
+            if (holds) {
+                // The demand lasts through the pass, or other writes would fill the space again.
+                demand(demandedBytes);
+            }
+            return holds;
+        }
+
+        private boolean defragments(long freeBytes) {
+            if (needsPass && passes < MAX_PASSES && (demandedBytes > 0 || shortageFor(freeBytes) <= 0)) {
+                passes++;
+                awaitedPass = keyspace.compactionsBegun() + 1;
+            }
+            needsPass = false;
+            if (keyspace.compactionsBegun() < awaitedPass) {
+                keyspace.memory().endExpendableSnapshot();
+                keyspace.beginCompaction(true);
+            }
+            return keyspace.compactionsBegun() <= awaitedPass
+                    && keyspace.isCompacting()
+                    && !keyspace.memory().hasSnapshot();
+        }
+
+        /// Starts over, after the write has run and left fragmented memory of its own.
+        void renew() {
+            needsPass = true;
+            passes = 0;
+        }
+
+        /// Whether eviction has run out of keys during the wait.
+        boolean isInVain() {
+            return isInVain;
+        }
+    }
+
+    /// Returns the condition under which a large argument must wait before it is received.
     BooleanSupplier forUpload(int length, Storage storage) {
         long freeBytes = storage == Storage.COPIED ? 2L * length : length;
         // A stored element must leave memory for a copy: see MemoryBudget.bytesBesideElement.
         long bytes = Math.max(length, freeBytes + use.maxBytes() - use.budget().loadBytes() + marginBytes());
         Memory memory = keyspace.memory();
-        return new BooleanSupplier() {
-            private boolean hasEvicted;
-            private boolean defragments;
-
-            @Override
-            public boolean getAsBoolean() {
-                if (storage == Storage.NONE || (memory.hasSnapshot() && !memory.hasExpendableSnapshot())) {
-                    return false;
-                }
-                if (holds(bytes, freeBytes)) {
-                    memory.endExpendableSnapshot();
-                    hasEvicted = true;
-                    return true;
-                }
-                if (hasEvicted && !isFree(freeBytes)) {
-                    defragments = true;
-                    hasEvicted = beginDefragmentation();
-                }
-                return defragments && keyspace.isCompacting() && !isFree(freeBytes);
-            }
-        };
+        Wait wait = new Wait();
+        return () -> storage != Storage.NONE
+                && bytes >= SnapshotThrottle.LARGE_BYTES
+                && use.evictsKeys()
+                && (!memory.hasSnapshot() || memory.hasExpendableSnapshot())
+                && wait.holds(bytes, freeBytes);
     }
 
-    /// Returns whether a pass was already running. It misses the keys that were evicted since it began, so another must
-    /// follow it.
-    private boolean beginDefragmentation() {
-        keyspace.memory().endExpendableSnapshot();
-        boolean wasRunning = keyspace.isCompacting();
-        keyspace.beginCompaction(true);
-        return wasRunning;
+    private void demand(long spaceBytes) {
+        wantedBytes = Math.max(wantedBytes, spaceBytes);
     }
 
-    /// @param bytes the space that the write needs below `maxmemory`
+    /// The space below `maxmemory` that eviction must free for a write; 0 if the write need not wait for eviction.
+    ///
+    /// @param bytes the write's growth of the data set
     /// @param freeBytes the memory that the process must have free for it
-    private boolean holds(long bytes, long freeBytes) {
-        if (bytes < SnapshotThrottle.LARGE_BYTES
-                || bytes + SLACK_BYTES >= use.maxBytes()
-                || isExhausted
-                || !use.evictsKeys()) {
-            return false;
+    private long spaceToEvictFor(long bytes, long freeBytes) {
+        if (bytes < SnapshotThrottle.LARGE_BYTES || bytes > maxWriteBytes() || isExhausted || !use.evictsKeys()) {
+            return 0;
         }
         long needed = Math.max(bytes, spaceThatFrees(freeBytes, bytes));
         boolean holds = use.isOverLimitWith(needed) && !(isBelowCeilingWith(bytes) && isFree(freeBytes));
-        if (holds) {
-            wantedBytes = Math.max(wantedBytes, needed + SLACK_BYTES);
-        }
-        return holds;
+        return holds ? needed + SLACK_BYTES : 0;
     }
 
     /// The space below `maxmemory` at which `freeBytes` would be free after defragmentation. That can exceed the size
@@ -137,7 +160,7 @@ public final class EvictionDemand {
 
     private boolean isBelowCeilingWith(long bytes) {
         return keyspace.memory().compactedBytes() + bytes + marginBytes() / 2
-                <= use.budget().ceilingBytes();
+                <= Math.min(use.budget().ceilingBytes(), use.readableBytes());
     }
 
     private boolean isFree(long bytes) {

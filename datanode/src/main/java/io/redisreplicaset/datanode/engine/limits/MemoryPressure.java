@@ -139,7 +139,9 @@ public final class MemoryPressure {
             return;
         }
         keyspace.beginCompaction(true);
-
+        if (isFreeingForWrite()) {
+            return;
+        }
         if (!recover(use.budget().marginBytes(), toleratedBytes(), false)) {
             // An I/O thread frees the buffers of a closed client only later, so the next round may find enough.
             if (!hasClosedClients) {
@@ -149,6 +151,14 @@ public final class MemoryPressure {
         } else if (use.freeBytes() < use.budget().marginBytes()) {
             nextMeasureNanos = nowNanos + TOLERATING_NANOS;
         }
+    }
+
+    /// Whether eviction and defragmentation for a waiting write will soon restore the margin. The largest client, which
+    /// would be closed for it, is mostly the one that waits.
+    private boolean isFreeingForWrite() {
+        return throttle.demand().bytes() > 0
+                && !memory.hasSnapshot()
+                && use.freeBytes() >= use.budget().marginBytes() / 4;
     }
 
     /// How much of the margin may stay in use, because waiting frees it at less cost than a snapshot or a replica.

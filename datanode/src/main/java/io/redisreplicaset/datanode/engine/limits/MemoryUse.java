@@ -235,6 +235,11 @@ public final class MemoryUse {
         return budget.usableBytes() - memory.takenBytes() - processBytes;
     }
 
+    /// The memory used for everything except keys and values.
+    long otherBytes() {
+        return processBytes;
+    }
+
     /// The free memory above the level at which [MemoryPressure] starts to act; negative below that level.
     long spareBytes() {
         return freeBytes() - budget.lowWaterBytes();

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// reservation succeeds if [MemoryPressure] can free that much of the [MemoryBudget] at its [Priority].
 public final class Reservations implements BufferMemory, Memory.Guard {
     /// A reservation of at least this size must leave the safety margin free.
-    private static final long LARGE_BYTES = 256 * 1024;
+    static final long LARGE_BYTES = 256 * 1024;
 
     private final MemoryUse use;
     private final MemoryPressure pressure;
@@ -23,6 +23,7 @@ public final class Reservations implements BufferMemory, Memory.Guard {
     private final HeapCap heapCap;
     private final ScriptHeap scriptHeap;
     private final AtomicWork work = new AtomicWork();
+    private final WriteAttempt attempt;
     private BooleanSupplier isApplying = () -> false;
     private BooleanSupplier isLoading = () -> false;
 
@@ -46,6 +47,7 @@ public final class Reservations implements BufferMemory, Memory.Guard {
         this.heap = heap;
         this.heapCap = new HeapCap(heap);
         this.scriptHeap = new ScriptHeap(heap);
+        this.attempt = new WriteAttempt(use, memory, throttle.waits());
     }
 
     /// Starts guarding the growth of the data set.
@@ -62,6 +64,10 @@ public final class Reservations implements BufferMemory, Memory.Guard {
         return work;
     }
 
+    public WriteAttempt attempt() {
+        return attempt;
+    }
+
     private Priority priority() {
         return work.hasWritten() || isApplying.getAsBoolean() ? Priority.ATOMIC : Priority.CLIENT;
     }
@@ -69,6 +75,7 @@ public final class Reservations implements BufferMemory, Memory.Guard {
     /// Must be called after each request, whose heap objects are then garbage.
     public void endRequest() {
         work.reset();
+        attempt.end();
         if (hasReservedLargeHeap) {
             hasReservedLargeHeap = false;
             use.process().expectGarbage();
@@ -84,7 +91,15 @@ public final class Reservations implements BufferMemory, Memory.Guard {
 
     @Override
     public boolean affords(long bytes) {
-        return isWithinCeiling(bytes) && (pressure.isPlentiful(bytes) || obtainForData(bytes));
+        return isWithinCeiling(bytes) && (pressure.isPlentiful(bytes) || obtainForData(bytes) || refuse(bytes, 0));
+    }
+
+    /// Records what the running request has lacked, and returns false. No key is evicted for a read.
+    private boolean refuse(long dataBytes, long heapBytes) {
+        if (!work.isReading()) {
+            attempt.lacked(dataBytes, heapBytes);
+        }
+        return false;
     }
 
     /// Unless a snapshot depends on the margin, writes of medium size may use it too. The next poll restores it by
@@ -96,9 +111,11 @@ public final class Reservations implements BufferMemory, Memory.Guard {
                     work.hasWritten() && memory.compactedBytes() + bytes - work.initialDataBytes() > smallGrowthBytes();
             return pressure.obtain(bytes, hasGrownMuch, Priority.ATOMIC);
         }
+        // A value that grows in small steps could take the whole margin, and the next poll would close clients.
+        long writeBytes = attempt.isRepeatable() ? attempt.addedDataBytes() + bytes : bytes;
         return pressure.obtain(
                 bytes,
-                bytes >= (throttle.protectsSnapshot() ? LARGE_BYTES : SnapshotThrottle.LARGE_BYTES),
+                writeBytes >= (throttle.protectsSnapshot() ? LARGE_BYTES : SnapshotThrottle.LARGE_BYTES),
                 Priority.CLIENT);
     }
 
@@ -119,7 +136,7 @@ public final class Reservations implements BufferMemory, Memory.Guard {
                 return true;
             }
             if (moreBytes > ceilingBytes || !pressure.lazyFreeStep()) {
-                return false;
+                return refuse(moreBytes, 0);
             }
         }
         return true;
@@ -174,7 +191,8 @@ public final class Reservations implements BufferMemory, Memory.Guard {
     public boolean reserveForCommand(long heapBytes, long dataBytes, long chunkBytes) {
         long total = heapBytes + dataBytes + chunkBytes;
         boolean spills = !pressure.isPlentiful(total) && chunks.fitOnDisk(chunkBytes, priority());
-        return pressure.obtain(spills ? total - chunkBytes : total, true, priority()) && reserveHeap(heapBytes);
+        long bytes = spills ? total - chunkBytes : total;
+        return pressure.obtain(bytes, true, priority()) ? reserveHeap(heapBytes) : refuse(dataBytes, bytes - dataBytes);
     }
 
     private boolean reserveHeap(long bytes, Priority priority) {
@@ -183,7 +201,14 @@ public final class Reservations implements BufferMemory, Memory.Guard {
             isBelowCap = heapCap.hasForStream(bytes);
         }
         hasReservedLargeHeap |= bytes >= LARGE_BYTES;
-        return isBelowCap && reserve(bytes, bytes >= LARGE_BYTES, priority);
+        if (!isBelowCap) {
+            return false;
+        }
+        if (!reserve(bytes, bytes >= LARGE_BYTES, priority)) {
+            return refuse(0, bytes);
+        }
+        attempt.reservedHeap(work.isReading() ? 0 : bytes);
+        return true;
     }
 
     private boolean reserve(long bytes, boolean isLarge, Priority priority) {

@@ -21,6 +21,7 @@ public final class WriteThrottle {
     private final Keyspace keyspace;
     private final Memory memory;
     private final EvictionDemand demand;
+    private final MemoryWaits waits;
 
     private boolean isEvicting;
     private boolean hasHeldWrite;
@@ -33,6 +34,11 @@ public final class WriteThrottle {
         this.keyspace = keyspace;
         this.memory = keyspace.memory();
         this.demand = new EvictionDemand(use, keyspace);
+        this.waits = new MemoryWaits(use, demand, this::protectsSnapshot);
+    }
+
+    public MemoryWaits waits() {
+        return waits;
     }
 
     public EvictionDemand demand() {
@@ -124,16 +130,34 @@ public final class WriteThrottle {
                 || (isReclaiming() && waitsForReclaim(request.argumentBytes()));
     }
 
-    /// Whether a write of an extended type must wait for the memory that it needs beyond its arguments.
-    public boolean holdsExtended(Client client, CommandSpec spec, Request request) {
+    /// Whether a write must wait for memory that it needs beyond its arguments: what its data type estimates, or what
+    /// it has lacked in a [WriteAttempt].
+    public boolean holdsGrowth(Client client, CommandSpec spec, Request request) {
+        WriteFootprint footprint = footprint(client, spec, request);
+        long bytes = Math.max(footprint.addedBytes() + footprint.copiedBytes(), waits.lackedBytes(client));
+        return bytes > 0 && (waitsForSnapshot(bytes) || waits.holds(client, footprint.addedBytes()));
+    }
+
+    /// Whether a command must wait until keys are evicted for it and for the commands that are queued before it. A
+    /// transaction that has written can no longer wait.
+    public boolean holdsForEviction(Client client, CommandSpec spec, Request request) {
+        Transaction transaction = client.transaction();
+        if (transaction == null) {
+            return demand.holds(request.argumentBytes());
+        }
+        long estimatedBytes = footprint(client, spec, request).addedBytes();
+        return demand.holds(transaction.addedBytes() + request.argumentBytes())
+                || (estimatedBytes >= SnapshotThrottle.LARGE_BYTES
+                        && waits.holds(client, transaction.addedBytes() + estimatedBytes));
+    }
+
+    private WriteFootprint footprint(Client client, CommandSpec spec, Request request) {
         if (!(spec.extendedType() instanceof DataType type && (protectsSnapshot() || use.evictsKeys()))) {
-            return false;
+            return WriteFootprint.NONE;
         }
         WriteFootprint footprint = type.footprint(use.settings(), keyspace.database(client.database()), spec, request);
         // A write that can never fit is refused at once.
-        return footprint.addedBytes() < use.maxBytes()
-                && (waitsForSnapshot(footprint.addedBytes() + footprint.copiedBytes())
-                        || demand.holdsAllocation(footprint.addedBytes()));
+        return footprint.addedBytes() < use.maxBytes() ? footprint : WriteFootprint.NONE;
     }
 
     /// Whether a write of this size would wait. Unlike [#holds], this records no delay.

@@ -141,6 +141,11 @@ final class MemoryPressureTest {
 
     private String replyAfterWaiting(String... request) {
         String reply = writer.send(request);
+        return reply.isEmpty() ? awaitReply() : reply;
+    }
+
+    private String awaitReply() {
+        String reply = "";
         for (int i = 0; i < 1000 && reply.isEmpty(); i++) {
             node.advanceTime(1);
             reply = writer.received();
@@ -193,6 +198,141 @@ final class MemoryPressureTest {
 
         assertThat(replyAfterWaiting("JSON.SET", "k", "$", "[" + "1e-7,".repeat(3_000_000) + "0]"))
                 .isEqualTo("+OK");
+    }
+
+    private static final String[] WILDCARD_WRITE = {"JSON.SET", "j", "$[*]", '"' + "x".repeat(1000) + '"'};
+
+    /// Fills a cache whose key `j` grows by 15 MB through [#WILDCARD_WRITE]. Only the other keys can be evicted.
+    private void fillCacheBesideDocument() {
+        fillCache();
+        writer.send("FLUSHALL SYNC");
+        writer.send("CONFIG SET maxmemory-policy volatile-random");
+        writer.send("JSON.SET", "j", "$", "[" + "0,".repeat(14_999) + "0]");
+        for (int i = 0; i < 16_000; i++) {
+            writer.send("SETEX", "key" + i, "100000", "x".repeat(4000));
+            node.takePropagated();
+        }
+        assertThat(writer.send("INFO stats")).doesNotContain("evicted_keys:0");
+        liveBytes = 20 * MIB;
+    }
+
+    private void assertNothingWasRefused() {
+        assertThat(writer.send("INFO stats")).contains("oom_refused_requests:0", "total_error_replies:0");
+    }
+
+    @Test
+    void keys_are_evicted_for_growth_through_a_wildcard_path() {
+        fillCacheBesideDocument();
+
+        assertThat(replyAfterWaiting(WILDCARD_WRITE)).isEqualTo("+OK");
+        assertThat(writer.send("JSON.STRLEN j .[14999]")).isEqualTo(":1000");
+        assertThat(memory.compactedBytes()).isGreaterThan(55L * MIB);
+        assertNothingWasRefused();
+    }
+
+    @Test
+    void keys_are_evicted_for_values_that_commands_create() {
+        fillCacheBesideDocument();
+
+        assertThat(replyAfterWaiting("SETRANGE", "a", "15000000", "x")).isEqualTo(":15000001");
+        assertThat(replyAfterWaiting("COPY", "a", "b")).isEqualTo(":1");
+        assertNothingWasRefused();
+    }
+
+    @Test
+    void a_script_that_lacks_memory_for_its_first_write_runs_again_after_eviction() {
+        fillCacheBesideDocument();
+        String script = "redis.call('GET', 'a') redis.pcall('SETRANGE', 'a', 15000000, 'x')"
+                + " return redis.call('INCR', 'runs') + redis.call('STRLEN', 'a')";
+
+        assertThat(replyAfterWaiting("EVAL", script, "0")).isEqualTo(":15000002");
+        assertNothingWasRefused();
+    }
+
+    @Test
+    void a_script_that_has_published_does_not_run_again() {
+        fillCacheBesideDocument();
+        String script = "redis.call('PUBLISH', 'c', 'm') return redis.call('SETRANGE', 'a', 15000000, 'x')";
+
+        assertThat(replyAfterWaiting("EVAL", script, "0")).startsWith("-OOM");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_transaction_that_waits_for_eviction_keeps_its_commands_and_its_watches(boolean isOvertaken) {
+        fillCacheBesideDocument();
+        writer.send("WATCH runs");
+        writer.send("MULTI");
+        for (int i = 0; i < 300; i++) {
+            writer.send("EXISTS " + "k".repeat(1000));
+        }
+        writer.send(WILDCARD_WRITE);
+        writer.send("INCR runs");
+        assertThat(writer.send("EXEC")).isEmpty();
+
+        if (isOvertaken) {
+            small.send("SET runs 7");
+        }
+
+        assertThat(awaitReply().contains("+OK")).isEqualTo(!isOvertaken);
+        assertThat(writer.send("INCR runs")).isEqualTo(isOvertaken ? ":8" : ":2");
+        assertNothingWasRefused();
+    }
+
+    @Test
+    void keys_are_evicted_for_a_document_that_follows_another_write_of_its_transaction() {
+        fillCacheBesideDocument();
+        writer.send("MULTI");
+        writer.send("INCR runs");
+
+        assertThat(replyAfterWaiting("JSON.SET", "k", "$", "[" + "1e-7,".repeat(3_000_000) + "0]"))
+                .isEqualTo("+QUEUED");
+        assertThat(replyAfterWaiting("EXEC")).contains(":1", "+OK");
+    }
+
+    @Test
+    void a_write_that_no_eviction_can_help_is_refused_and_costs_no_keys() {
+        fillCacheBesideDocument();
+        node.advanceTime(1);
+        String keys = writer.send("DBSIZE");
+
+        assertThat(writer.send("SETRANGE a 70000000 x")).startsWith("-OOM");
+        assertThat(writer.send("DBSIZE")).isEqualTo(keys);
+    }
+
+    @Test
+    void a_write_is_refused_when_no_key_can_be_evicted_for_it() {
+        fillCache();
+        writer.send("CONFIG SET maxmemory-policy volatile-lru maxmemory 60mb");
+
+        assertThat(replyAfterWaiting("SETRANGE", "a", "25000000", "x")).startsWith("-OOM memory allocation");
+    }
+
+    @Test
+    void growth_that_does_not_fit_beside_a_snapshot_waits_for_its_end() {
+        writer.send("JSON.SET", "j", "$", "[" + "0,".repeat(14_999) + "0]");
+        liveBytes = 60 * MIB;
+        holdInSnapshot(20 * MIB);
+        node.advanceTime(1);
+
+        assertThat(replyAfterWaiting(WILDCARD_WRITE)).isEmpty();
+        assertThat(memory.hasSnapshot()).isTrue();
+        memory.abortSnapshot();
+
+        assertThat(awaitReply()).isEqualTo("+OK");
+    }
+
+    @Test
+    void a_client_is_not_closed_while_keys_are_evicted_for_its_write() {
+        fillCacheBesideDocument();
+        assertThat(writer.send("JSON.SET", "k", "$", '"' + "x".repeat(10 * MIB) + '"'))
+                .isEmpty();
+
+        MemoryUse use = node.core.memoryLimits().use();
+        use.measure();
+        liveBytes += use.freeBytes() - use.budget().marginBytes() / 2;
+
+        assertThat(awaitReply()).isEqualTo("+OK");
     }
 
     @Test

@@ -137,13 +137,14 @@ final class SnapshotUnderLoadTest {
     }
 
     @Test
-    void a_command_that_would_exhaust_the_snapshot_memory_gets_oom() {
+    void a_command_that_would_exhaust_the_snapshot_memory_runs_after_the_snapshot() {
         fillAndBegin("SET key", VALUE);
         overwriteKeys(35);
 
-        assertThat(writer.send("SETRANGE large 3000000 x")).startsWith("-OOM");
+        assertThat(writer.send("SETRANGE large 3000000 x")).isEmpty();
 
         assertFinishes();
+        assertThat(writer.received()).isEqualTo(":3000001");
     }
 
     @Test
@@ -229,9 +230,11 @@ final class SnapshotUnderLoadTest {
 
         assertThat(node.sessions.uploads().pauses(writer.client(), MIB, Storage.AS_RECEIVED))
                 .isTrue();
-        assertThat(node.client().send("SETRANGE large 3000000 x")).startsWith("-OOM");
+        ClientUnderTest other = node.client();
+        assertThat(other.send("SETRANGE large 3000000 x")).isEmpty();
 
         assertFinishes();
+        assertThat(other.received()).isEqualTo(":3000001");
     }
 
     @Test

@@ -82,27 +82,31 @@ public final class TransactionCommands {
             throw new ErrorReply("ERR EXEC without MULTI");
         }
         client.detachTransaction();
+        boolean hasEnded = true;
         try {
-            run(in, client, transaction);
+            hasEnded = run(in, client, transaction);
         } finally {
-            transaction.release();
+            if (hasEnded) {
+                in.node().watches().unwatchAll(client);
+                transaction.release();
+            } else {
+                client.transaction(transaction);
+            }
         }
     }
 
-    private static void run(Invocation in, Client client, Transaction transaction) {
-        boolean isStale = client.watched().isTouched()
-                || WatchTable.hasExpired(client, in.node().keyspace()::database, in.nowMillis());
-        in.node().watches().unwatchAll(client);
+    /// Returns false if the transaction is postponed. Its keys then stay watched.
+    private static boolean run(Invocation in, Client client, Transaction transaction) {
         if (transaction.isAborted()) {
             throw new ErrorReply("EXECABORT Transaction discarded because of previous errors.");
         }
-        if (isStale) {
+        if (client.watched().isTouched()
+                || WatchTable.hasExpired(client, in.node().keyspace()::database, in.nowMillis())) {
             in.reply().nilArray();
-            return;
+            return true;
         }
-
         in.reply().array(transaction.size());
-        in.node().control().runTransaction(in, transaction);
+        return in.node().control().runTransaction(in, transaction);
     }
 
     private static void discard(Invocation in) {
