@@ -335,6 +335,16 @@ final class MemoryPressureTest {
         assertThat(awaitReply()).isEqualTo("+OK");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"MGET", "DEL", "UNLINK", "EXISTS", "TOUCH", "HMGET", "HDEL", "SMISMEMBER", "ZMSCORE"})
+    void a_command_that_only_looks_up_its_arguments_needs_no_memory_for_a_copy_of_them(String command) {
+        liveBytes = 75 * MIB;
+        node.advanceTime(1);
+
+        assertThat(writer.send(command + " k".repeat(900_000)))
+                .doesNotContain("OOM");
+    }
+
     @Test
     void a_client_is_evicted_to_make_room_for_replication_but_not_for_the_request_of_another_client() {
         liveBytes = 60 * MIB;

@@ -75,6 +75,7 @@ public final class HashCommands {
                 .flags(READONLY, FAST)
                 .key(KeyUse.READS)
                 .prefetchesElement(2)
+                .readsArgumentsInPlace()
                 .runs(HashCommands::getSome));
         table.add(define(CommandGroup.HASH, "hdel", -3, "2.0.0", "Deletes fields.")
                 .arguments("key field...")
@@ -82,6 +83,7 @@ public final class HashCommands {
                 .flags(WRITE, FAST, FREES_MEMORY)
                 .key(KeyUse.REMOVES)
                 .prefetchesElement(2)
+                .readsArgumentsInPlace()
                 .runs(HashCommands::delete));
         table.add(define(CommandGroup.HASH, "hlen", 2, "2.0.0", "Counts the fields of a hash.")
                 .arguments("key")

@@ -35,6 +35,7 @@ public final class KeyCommands {
                 .hints("request_policy:multi_shard", "response_policy:agg_sum")
                 .flags(WRITE, FREES_MEMORY)
                 .keys(1, -1, KeyUse.DELETES)
+                .readsArgumentsInPlace()
                 .runs(KeyCommands::del));
         table.add(define(CommandGroup.GENERIC, "unlink", -2, "4.0.0", "Deletes keys; their memory is freed later.")
                 .arguments("key...")
@@ -42,6 +43,7 @@ public final class KeyCommands {
                 .hints("request_policy:multi_shard", "response_policy:agg_sum")
                 .flags(WRITE, FAST, FREES_MEMORY)
                 .keys(1, -1, KeyUse.DELETES)
+                .readsArgumentsInPlace()
                 .runs(KeyCommands::del));
         table.add(define(CommandGroup.GENERIC, "exists", -2, "1.0.0", "Counts how many of the given keys exist.")
                 .arguments("key...")
@@ -49,6 +51,7 @@ public final class KeyCommands {
                 .hints("request_policy:multi_shard", "response_policy:agg_sum")
                 .flags(READONLY, FAST)
                 .keys(1, -1, KeyUse.INSPECTS)
+                .readsArgumentsInPlace()
                 .runs(in -> count(in, false)));
         table.add(define(
                         CommandGroup.GENERIC,
@@ -61,6 +64,7 @@ public final class KeyCommands {
                 .hints("request_policy:multi_shard", "response_policy:agg_sum")
                 .flags(READONLY, FAST)
                 .keys(1, -1, KeyUse.INSPECTS)
+                .readsArgumentsInPlace()
                 .runs(in -> count(in, true)));
         table.add(define(CommandGroup.GENERIC, "type", 2, "1.0.0", "Returns the type of a key's value.")
                 .arguments("key")

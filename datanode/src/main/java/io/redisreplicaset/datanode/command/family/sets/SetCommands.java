@@ -61,6 +61,7 @@ public final class SetCommands {
                 .flags(READONLY, FAST)
                 .key(KeyUse.READS)
                 .prefetchesElement(2)
+                .readsArgumentsInPlace()
                 .runs(SetCommands::areMembers));
         table.add(define(CommandGroup.SET, "scard", 2, "1.0.0", "Counts the members of a set.")
                 .arguments("key")

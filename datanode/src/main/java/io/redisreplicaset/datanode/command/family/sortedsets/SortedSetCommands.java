@@ -63,6 +63,7 @@ public final class SortedSetCommands {
                 .flags(READONLY, FAST)
                 .key(KeyUse.READS)
                 .prefetchesElement(2)
+                .readsArgumentsInPlace()
                 .runs(SortedSetCommands::scores));
         table.add(define(
                         CommandGroup.SORTED_SET,

@@ -150,6 +150,7 @@ public final class StringCommands {
                 .hints("request_policy:multi_shard")
                 .flags(READONLY, FAST)
                 .keys(1, -1, KeyUse.READS)
+                .readsArgumentsInPlace()
                 .runs(StringCommands::mGet));
         table.add(define(CommandGroup.STRING, "mset", -3, "1.0.1", "Stores strings in several keys at once.")
                 .arguments("data(key value)...")
@@ -172,6 +173,7 @@ public final class StringCommands {
                 .readsArgumentsInPlace()
                 .keys(new KeySpec.Range(1, -1, 2, KeyUse.CREATES))
                 .largeValues(index -> index % 2 == 0)
+                .readsArgumentsInPlace()
                 .runs(StringCommands::mSetNx));
         MsetexCommand.register(table);
         CompareCommands.register(table);
