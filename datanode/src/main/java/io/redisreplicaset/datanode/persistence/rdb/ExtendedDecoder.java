@@ -11,17 +11,10 @@ import io.redisreplicaset.datanode.value.extended.InvalidValueException;
 ///
 /// Each field has a tag, so the end of a value can be found without understanding it. A value of an unknown type, or
 /// one that its type rejects, is therefore reported as [unsupported][RdbVisitor#unsupported] and skipped.
-final class ExtendedDecoder extends ValueDecoder {
-    private enum Phase {
-        ID,
-        TAG,
-        FIELD,
-        REST_OF_STRING
-    }
-
+final class ExtendedDecoder extends ValueDecoder implements ModuleValues.Listener {
     private final RdbVisitor visitor;
-    private Phase phase = Phase.ID;
-    private ModuleField field = ModuleField.END;
+    private final ModuleValues fields = new ModuleValues(this);
+    private boolean hasId;
     private String typeName = "";
     private RdbVisitor.Fields value = RdbVisitor.Fields.DISCARD;
 
@@ -31,39 +24,22 @@ final class ExtendedDecoder extends ValueDecoder {
 
     @Override
     public Token begin() {
-        phase = Phase.ID;
-        return Token.LENGTH;
+        hasId = false;
+        return fields.begin();
     }
 
     @Override
     public Token take(RdbInput in) throws RdbFormatException {
-        if (phase == Phase.TAG) {
-            field = ModuleField.of(in);
-        }
         try {
-            deliver(in);
+            if (hasId) {
+                return fields.take(in);
+            }
+            hasId = true;
+            beginValue(ModuleId.of(in.number()));
         } catch (InvalidValueException invalid) {
             skip(invalid.expected(), "a " + typeName + " value with " + invalid.found());
         }
-        phase = switch (phase) {
-            case ID -> Phase.TAG;
-            case TAG -> Phase.FIELD;
-            case FIELD, REST_OF_STRING -> in.isLastPart() ? Phase.TAG : Phase.REST_OF_STRING;
-        };
-        return phase == Phase.TAG ? Token.LENGTH : field.content();
-    }
-
-    private void deliver(RdbInput in) throws RdbFormatException {
-        switch (phase) {
-            case ID -> beginValue(ModuleId.of(in.number()));
-            case TAG -> {
-                if (field == ModuleField.END) {
-                    endValue();
-                }
-            }
-            case FIELD -> beginField(in);
-            case REST_OF_STRING -> addBytes(in.string());
-        }
+        return fields.next();
     }
 
     private void beginValue(ModuleId id) throws RdbFormatException {
@@ -79,7 +55,8 @@ final class ExtendedDecoder extends ValueDecoder {
         }
     }
 
-    private void beginField(RdbInput in) {
+    @Override
+    public void field(ModuleField field, RdbInput in) {
         FieldSink sink = value.sink();
         switch (field) {
             case UNSIGNED -> sink.unsigned(in.number());
@@ -97,13 +74,19 @@ final class ExtendedDecoder extends ValueDecoder {
         }
     }
 
+    @Override
+    public void restOfString(RdbString part) {
+        addBytes(part);
+    }
+
     private void addBytes(RdbString part) {
         if (part.length() > 0) {
             value.sink().bytes(part.array(), part.offset(), part.length());
         }
     }
 
-    private void endValue() throws RdbFormatException {
+    @Override
+    public void end() throws RdbFormatException {
         RdbVisitor.Fields complete = value;
         value = RdbVisitor.Fields.DISCARD;
         complete.sink().end();

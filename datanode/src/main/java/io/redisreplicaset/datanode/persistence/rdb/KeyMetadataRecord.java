@@ -28,7 +28,7 @@ final class KeyMetadataRecord implements RdbRecord {
 
     private final RdbVisitor visitor;
     private final Set<Long> reported = new HashSet<>();
-    private final ModuleValues values = new ModuleValues(_ -> {});
+    private final ModuleValues values = new ModuleValues((_, _) -> {});
     private Part part = Part.COUNT;
     private long classes;
 

@@ -4,6 +4,7 @@ import io.redisreplicaset.datanode.modules.AuxCursor;
 import io.redisreplicaset.datanode.modules.AuxDecoders;
 import io.redisreplicaset.datanode.modules.AuxField;
 import io.redisreplicaset.datanode.persistence.rdb.RdbInput.Token;
+import java.nio.ByteBuffer;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -44,10 +45,21 @@ final class ModuleAuxRecord implements RdbRecord {
         return next;
     }
 
-    private void field(AuxField field) {
+    private void field(ModuleField field, RdbInput in) {
         if (hasTiming) {
-            Objects.requireNonNull(cursor).accept(field);
+            Objects.requireNonNull(cursor).accept(content(field, in));
         }
         hasTiming = true;
+    }
+
+    private static AuxField content(ModuleField field, RdbInput in) {
+        return switch (field) {
+            case SIGNED, UNSIGNED, END -> new AuxField.Int(in.number());
+            case FLOAT, DOUBLE -> new AuxField.Real();
+            case STRING -> {
+                RdbString text = in.string();
+                yield new AuxField.Text(ByteBuffer.wrap(text.array(), text.offset(), text.length()));
+            }
+        };
     }
 }

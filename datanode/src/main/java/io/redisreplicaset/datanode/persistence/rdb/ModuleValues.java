@@ -1,23 +1,29 @@
 package io.redisreplicaset.datanode.persistence.rdb;
 
-import io.redisreplicaset.datanode.modules.AuxField;
 import io.redisreplicaset.datanode.persistence.rdb.RdbInput.Token;
-import java.nio.ByteBuffer;
-import java.util.function.Consumer;
 
-/// Reads the fields that a module has written outside a key's value. Each has a tag, so the module is not needed.
+/// Reads the fields that a module has written. Each has a tag, so the module is not needed.
 final class ModuleValues implements RdbRecord {
+    interface Listener {
+        /// Receives a field, or the first part of a long string.
+        void field(ModuleField field, RdbInput in) throws RdbFormatException;
+
+        default void restOfString(RdbString part) {}
+
+        default void end() throws RdbFormatException {}
+    }
+
     private enum Phase {
         TAG,
         FIELD,
         REST_OF_STRING
     }
 
-    private final Consumer<AuxField> listener;
+    private final Listener listener;
     private Phase phase = Phase.TAG;
     private ModuleField field = ModuleField.END;
 
-    ModuleValues(Consumer<AuxField> listener) {
+    ModuleValues(Listener listener) {
         this.listener = listener;
     }
 
@@ -27,28 +33,29 @@ final class ModuleValues implements RdbRecord {
         return Token.LENGTH;
     }
 
+    /// If the listener throws, reading can go on with [#next].
     @Override
     public Token take(RdbInput in) throws RdbFormatException {
         if (phase == Phase.TAG) {
             field = ModuleField.of(in);
             phase = Phase.FIELD;
-            return field.content();
+            if (field == ModuleField.END) {
+                listener.end();
+            }
+            return next();
         }
-        if (phase == Phase.FIELD) {
-            listener.accept(content(in));
+        boolean isFirstPart = phase == Phase.FIELD;
+        phase = in.isLastPart() ? Phase.TAG : Phase.REST_OF_STRING;
+        if (isFirstPart) {
+            listener.field(field, in);
+        } else {
+            listener.restOfString(in.string());
         }
-        phase = Phase.REST_OF_STRING;
-        return in.isLastPart() ? begin() : field.content();
+        return next();
     }
 
-    private AuxField content(RdbInput in) {
-        return switch (field) {
-            case SIGNED, UNSIGNED, END -> new AuxField.Int(in.number());
-            case FLOAT, DOUBLE -> new AuxField.Real();
-            case STRING -> {
-                RdbString text = in.string();
-                yield new AuxField.Text(ByteBuffer.wrap(text.array(), text.offset(), text.length()));
-            }
-        };
+    /// The token that must be read next.
+    Token next() {
+        return phase == Phase.TAG ? Token.LENGTH : field.content();
     }
 }
