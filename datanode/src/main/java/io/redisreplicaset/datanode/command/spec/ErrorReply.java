@@ -10,21 +10,37 @@ public final class ErrorReply extends RuntimeException {
     private static final long serialVersionUID = 1L;
     private static final int MAX_ECHOED_CHARS = 128;
 
-    private final boolean lacksMemory;
-
-    public ErrorReply(String message) {
-        this(message, false);
+    private enum Origin {
+        REQUEST,
+        MEMORY_LIMIT,
+        OWN_LIMIT
     }
 
-    private ErrorReply(String message, boolean lacksMemory) {
+    private final Origin origin;
+
+    public ErrorReply(String message) {
+        this(message, Origin.REQUEST);
+    }
+
+    private ErrorReply(String message, Origin origin) {
         super(message, null, false, false);
-        this.lacksMemory = lacksMemory;
+        this.origin = origin;
     }
 
     /// Whether the cause is the memory limit of the process. Redis has no such error, so no client expects one in the
     /// middle of a script or transaction.
     public boolean lacksMemory() {
-        return lacksMemory;
+        return origin == Origin.MEMORY_LIMIT;
+    }
+
+    /// The error for a request that Redis accepts, but that exceeds a fixed limit of this server.
+    public static ErrorReply ofOwnLimit(String text) {
+        return new ErrorReply(text, Origin.OWN_LIMIT);
+    }
+
+    /// Whether Redis would have run the request.
+    public boolean isDueToLimit() {
+        return origin != Origin.REQUEST;
     }
 
     public static ErrorReply syntax() {
@@ -47,23 +63,26 @@ public final class ErrorReply extends RuntimeException {
     /// refuse it (strict overcommit or a process limit), or the server's reserved address space may be full.
     public static ErrorReply memoryRefused() {
         return new ErrorReply(
-                "OOM memory allocation for the command failed. Delete keys, or raise " + MEMORY_LIMIT, true);
+                "OOM memory allocation for the command failed. Delete keys, or raise " + MEMORY_LIMIT,
+                Origin.MEMORY_LIMIT);
     }
 
     /// The -OOM error for work that does not fit in the memory limit beside the data.
     public static ErrorReply noMemory(String what) {
         return new ErrorReply(
-                "OOM there is no memory for " + what + " now. Retry, do less at once, or raise " + MEMORY_LIMIT, true);
+                "OOM there is no memory for " + what + " now. Retry, do less at once, or raise " + MEMORY_LIMIT,
+                Origin.MEMORY_LIMIT);
     }
 
     /// Like [#noMemory], for an error whose text clients already know.
     public static ErrorReply ofMemoryLimit(String text) {
-        return new ErrorReply(text, true);
+        return new ErrorReply(text, Origin.MEMORY_LIMIT);
     }
 
     public static ErrorReply replyTooLarge() {
         return new ErrorReply(
-                "ERR the reply is too large to be sent. Request less at once, or raise " + MEMORY_LIMIT, true);
+                "ERR the reply is too large to be sent. Request less at once, or raise " + MEMORY_LIMIT,
+                Origin.MEMORY_LIMIT);
     }
 
     public static ErrorReply loading() {

@@ -53,8 +53,8 @@ final class PathArgument {
             var _ = path();
             return true;
         } catch (ErrorReply refused) {
-            // Only our own limits have an error code. Redis would have found matches, so they must not pass in silence.
-            if (refused.text().startsWith("ERR ")) {
+            // Redis would have found matches, so our own limits must not pass in silence.
+            if (refused.isDueToLimit()) {
                 throw refused;
             }
             return false;

@@ -35,6 +35,6 @@ public final class PathLimits {
     private PathLimits() {}
 
     static ErrorReply exceeded(String fault) {
-        return new ErrorReply("ERR the JSON path " + fault);
+        return ErrorReply.ofOwnLimit("ERR the JSON path " + fault);
     }
 }
