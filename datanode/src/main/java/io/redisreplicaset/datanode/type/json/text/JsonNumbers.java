@@ -3,7 +3,6 @@ package io.redisreplicaset.datanode.type.json.text;
 import io.redisreplicaset.datanode.text.DecimalText;
 import java.math.BigDecimal;
 import java.math.MathContext;
-import java.nio.charset.StandardCharsets;
 
 /// Prints doubles as RedisJSON does: the shortest digits that parse back to the same number, always with a point or an
 /// exponent, as in `3.0`, `0.00001`, `1e-6` and `1.5e300`.
@@ -16,11 +15,6 @@ public final class JsonNumbers {
 
     private static final int MIN_PLAIN_EXPONENT = -5;
     private static final int MAX_PLAIN_EXPONENT = 15;
-
-    public static String text(double value) {
-        byte[] text = new byte[MAX_LENGTH];
-        return new String(text, 0, write(value, text, 0), StandardCharsets.US_ASCII);
-    }
 
     /// Writes a finite number, and returns the offset after it.
     public static int write(double value, byte[] target, int offset) {

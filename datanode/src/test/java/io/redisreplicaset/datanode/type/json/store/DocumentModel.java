@@ -77,8 +77,13 @@ final class DocumentModel {
                         .map(member -> print(member.getKey()) + ":" + print(member.getValue()))
                         .collect(Collectors.joining(",", "{", "}"));
             case String text -> '"' + text.replace("\"", "\\\"").replace("\n", "\\n") + '"';
-            case Double number -> JsonNumbers.text(number);
+            case Double number -> numberText(number);
             default -> value.toString();
         };
+    }
+
+    static String numberText(double value) {
+        byte[] text = new byte[JsonNumbers.MAX_LENGTH];
+        return new String(text, 0, JsonNumbers.write(value, text, 0), StandardCharsets.US_ASCII);
     }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.redisreplicaset.datanode.type.json.text.FloatPrecision;
 import io.redisreplicaset.datanode.type.json.text.InvalidJsonException;
-import io.redisreplicaset.datanode.type.json.text.JsonNumbers;
 import io.redisreplicaset.testing.TestSeed;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
@@ -169,7 +168,7 @@ final class JsonTextTest {
                     : (random.nextInt() >> random.nextInt(32)) / Math.pow(10, random.nextInt(12));
             if (Double.isFinite(value)) {
                 String text = JsonNode.of(value).toString();
-                assertThat(text).isEqualTo(JsonNumbers.text(value));
+                assertThat(text).isEqualTo(DocumentModel.numberText(value));
                 assertThat(store.input(text).node().doubleValue()).isEqualTo(value);
             }
         }
