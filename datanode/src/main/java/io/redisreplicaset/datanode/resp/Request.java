@@ -33,6 +33,10 @@ public final class Request {
     private int rawLength;
     private boolean isCanonical;
     private boolean hasOffHeap;
+
+    /// Whether the buffer holds only this request, and is never reused.
+    private boolean ownsBuffer;
+
     private List<OffHeapArgument> offHeap = List.of();
 
     /// Creates a request from a copy of the arguments.
@@ -67,6 +71,7 @@ public final class Request {
 
     void begin(byte[] source) {
         buffer = source;
+        ownsBuffer = false;
         count = 0;
         rawLength = 0;
         argumentBytes = 0;
@@ -102,6 +107,7 @@ public final class Request {
             lengths = new int[8];
         }
         buffer = NOTHING;
+        ownsBuffer = false;
         count = 0;
         argumentBytes = 0;
     }
@@ -238,6 +244,7 @@ public final class Request {
         release();
         offHeap.replaceAll(OffHeapArgument::withoutContent); // the parser shares this list
         buffer = copy.buffer;
+        ownsBuffer = true;
         offsets = copy.offsets;
         lengths = copy.lengths;
         locate(0, copy.rawLength, isCanonical, List.of());
@@ -298,16 +305,24 @@ public final class Request {
     /// of copied, so the caller must [#release] the copy.
     public Request detach() {
         Request copy = new Request();
-        copy.begin(new byte[Math.toIntExact(heapBytes())]);
+        copy.begin(ownsBuffer ? buffer : new byte[Math.toIntExact(heapBytes())]);
+        copy.ownsBuffer = true;
         int at = 0;
         for (int i = 0; i < count; i++) {
-            System.arraycopy(buffer, offsets[i], copy.buffer, at, bufferedLength(i));
-            copy.add(at, lengths[i]);
+            if (!ownsBuffer) {
+                System.arraycopy(buffer, offsets[i], copy.buffer, at, bufferedLength(i));
+            }
+            copy.add(ownsBuffer ? offsets[i] : at, lengths[i]);
             at += bufferedLength(i);
         }
         copy.locate(0, 0, false, offHeapArguments());
         copy.retain();
         return copy;
+    }
+
+    /// Whether [#detach] shares the buffer instead of copying it.
+    public boolean ownsBuffer() {
+        return ownsBuffer;
     }
 
     /// Bytes that the arguments take in the buffer.

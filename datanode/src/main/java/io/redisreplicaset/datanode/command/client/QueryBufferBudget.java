@@ -86,7 +86,9 @@ public final class QueryBufferBudget {
     ///
     /// @throws ErrorReply if the budget is exhausted
     public Request keep(Request request) {
-        take(sizeOf(request));
+        long sharedBytes = request.ownsBuffer() ? request.heapBytes() : 0;
+        take(sizeOf(request) - sharedBytes);
+        takenBytes += sharedBytes;
         return request.detach();
     }
 

@@ -47,8 +47,8 @@ public final class EvictionDemand {
     }
 
     /// The wait of one write that allocates its memory anew. It cannot use the fragmented memory that evicted keys
-    /// leave, so a whole pass of defragmentation follows the eviction. A snapshot blocks that, so an expendable one is
-    /// ended.
+    /// leave, so a whole pass of defragmentation follows the eviction. A snapshot blocks that, so an expendable
+    /// one is ended.
     final class Wait {
         /// Other writes can make eviction resume after each pass.
         private static final int MAX_PASSES = 4;

@@ -25,7 +25,7 @@ public final class WriteAttempt {
     ///
     /// @param dataBytes its growth of the data set
     /// @param heapBytes its temporary memory
-    /// @param takenBytes the part of both that it had got. A request that grows in steps needs more than it has shown
+    /// @param takenBytes the part of both that it had got. A request that grows in steps needs more
     record Shortfall(long dataBytes, long heapBytes, long takenBytes) {
         long totalBytes() {
             return dataBytes + heapBytes;

@@ -66,7 +66,9 @@ final class TransactionTest {
         assertThat(memory.liveBytes).isGreaterThan(2_000_000);
 
         List<String> visited = new ArrayList<>();
-        large.drain(() -> false, (spec, request) -> visited.add(spec.name() + " " + request.text(1) + " " + request.length(2)));
+        large.drain(
+                () -> false,
+                (spec, request) -> visited.add(spec.name() + " " + request.text(1) + " " + request.length(2)));
 
         assertThat(visited).isEqualTo(queued);
         assertThat(memory.liveBytes).isZero();

@@ -266,7 +266,7 @@ final class MemoryPressureTest {
         for (int i = 0; i < 300; i++) {
             writer.send("EXISTS " + "k".repeat(1000));
         }
-        writer.send(WILDCARD_WRITE);
+        writer.send("SETRANGE a 15000000 x");
         writer.send("INCR runs");
         assertThat(writer.send("EXEC")).isEmpty();
 
@@ -274,8 +274,7 @@ final class MemoryPressureTest {
             small.send("SET runs 7");
         }
 
-        assertThat(awaitReply().contains("+OK")).isEqualTo(!isOvertaken);
-        assertThat(writer.send("INCR runs")).isEqualTo(isOvertaken ? ":8" : ":2");
+        assertThat(awaitReply().replace(":0, ", "")).isEqualTo(isOvertaken ? "nil[]" : "[:15000001, :1]");
         assertNothingWasRefused();
     }
 
@@ -341,8 +340,7 @@ final class MemoryPressureTest {
         liveBytes = 75 * MIB;
         node.advanceTime(1);
 
-        assertThat(writer.send(command + " k".repeat(900_000)))
-                .doesNotContain("OOM");
+        assertThat(writer.send(command + " k".repeat(900_000))).doesNotContain("OOM");
     }
 
     @Test
