@@ -7,7 +7,6 @@ import io.redisreplicaset.datanode.text.Ascii;
 import io.redisreplicaset.datanode.type.json.path.ConcretePath;
 import io.redisreplicaset.datanode.type.json.store.JsonLocation;
 import io.redisreplicaset.datanode.type.json.store.LocationLog;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
@@ -53,15 +52,12 @@ record Effect(
         return new Effect(name, keyIndex, place, itsWords, from, to, options);
     }
 
-    private List<byte[]> splitWords() {
-        List<byte[]> split = new ArrayList<>(2);
-        for (int start = 0, end = 1; end <= words.length; end++) {
-            if (end == words.length || words[end] == ' ') {
-                split.add(Arrays.copyOfRange(words, start, end));
-                start = end + 1;
-            }
+    private int countWords() {
+        int count = words.length == 0 ? 0 : 1;
+        for (byte each : words) {
+            count += each == ' ' ? 1 : 0;
         }
-        return split;
+        return count;
     }
 
     Effect onKey(int index) {
@@ -88,24 +84,26 @@ record Effect(
 
     /// An upper bound for the buffer space that it takes. Off-heap arguments are shared, and take none.
     long bufferBytes(Request request) {
-        long bytes = name.command.length + request.length(keyIndex) + (long) ConcretePath.of(location).length;
+        long bytes = name.command.length + request.length(keyIndex) + ConcretePath.length(location);
         for (int i = from; i < to; i++) {
             bytes += request.offHeap(i) == null ? request.length(i) : 0;
         }
         for (byte[] option : options) {
             bytes += option.length;
         }
-        return RespWriter.maxRequestBytes(3 + splitWords().size() + to - from + options.size(), bytes + words.length);
+        return RespWriter.maxRequestBytes(3 + countWords() + to - from + options.size(), bytes + words.length);
     }
 
     void propagate(Invocation in) {
-        List<byte[]> split = splitWords();
-        byte[][] head = new byte[3 + split.size()][];
+        byte[][] head = new byte[3 + countWords()][];
         head[0] = name.command;
         head[1] = in.bytes(keyIndex);
         head[2] = ConcretePath.of(location);
-        for (int i = 0; i < split.size(); i++) {
-            head[3 + i] = split.get(i);
+        for (int next = 3, start = 0, end = 1; end <= words.length; end++) {
+            if (end == words.length || words[end] == ' ') {
+                head[next++] = Arrays.copyOfRange(words, start, end);
+                start = end + 1;
+            }
         }
         in.propagateInBatches(head, from, to, options.toArray(byte[][]::new));
     }

@@ -91,6 +91,9 @@ final class JsonWrite implements AutoCloseable {
     /// The bytes of the member names in the longest path of an effect.
     private long longestPathBytes;
 
+    /// The buffer space that the effects take when they are propagated.
+    private long effectBytes;
+
     /// Whether a replayed write has found no heap to reserve.
     private boolean isOverBudget;
 
@@ -168,6 +171,7 @@ final class JsonWrite implements AutoCloseable {
             takeHeap(PATH_COPIES * (pathBytes - longestPathBytes));
             longestPathBytes = pathBytes;
         }
+        effectBytes += effect.bufferBytes(in.request());
         effect.addTo(effects);
         accountForPlan();
     }
@@ -225,13 +229,8 @@ final class JsonWrite implements AutoCloseable {
 
     /// The dispatcher has reserved buffers only for the size of the request.
     private void requireBufferSpace() {
-        long[] bytes = {0};
-        effects.forEach((effect, location, words) -> {
-            long effectBytes = effect.at(location, words).bufferBytes(in.request());
-            in.spend(JsonCodec.steps(effectBytes));
-            bytes[0] += effectBytes;
-        });
-        if (bytes[0] > BufferMemory.CHUNK_BYTES && !in.node().changeBuffer().hasSpace(0, bytes[0])) {
+        in.spend(JsonCodec.steps(effectBytes));
+        if (effectBytes > BufferMemory.CHUNK_BYTES && !in.node().changeBuffer().hasSpace(0, effectBytes)) {
             throw HeapBudget.tooManyChanges();
         }
     }

@@ -1,24 +1,46 @@
 package io.redisreplicaset.datanode.type.json.path;
 
+import io.redisreplicaset.datanode.text.DecimalText;
 import io.redisreplicaset.datanode.type.json.store.JsonLocation;
-import java.util.Arrays;
 
 /// Prints the static path that selects exactly one location, such as `$["a"][3]`.
 ///
 /// RedisJSON reads it in the same way, unless a member name starts with a space: it has no path to such a member, and
 /// refuses ours.
 public final class ConcretePath {
-    private static final int USUAL_BYTES = 64;
-
-    private byte[] text = new byte[USUAL_BYTES];
+    private final byte[] text;
     private int length;
 
-    private ConcretePath() {}
+    private ConcretePath(int bytes) {
+        text = new byte[bytes];
+    }
 
     public static byte[] of(JsonLocation location) {
-        var path = new ConcretePath();
+        var path = new ConcretePath(Math.toIntExact(length(location)));
         path.append(location);
-        return Arrays.copyOf(path.text, path.length);
+        return path.text;
+    }
+
+    /// The length of [#of].
+    public static long length(JsonLocation location) {
+        long bytes = "$".length();
+        for (JsonLocation step = location; !step.isRoot(); step = step.parent()) {
+            byte[] name = step.name();
+            bytes += "[]".length() + (name == null ? DecimalText.length(step.index()) : quotedLength(name));
+        }
+        return bytes;
+    }
+
+    private static long quotedLength(byte[] name) {
+        long bytes = 2L + name.length;
+        for (byte each : name) {
+            bytes += needsEscape(each) ? 1 : 0;
+        }
+        return name.length > 0 && name[0] == ' ' ? bytes - 1 + PathScanner.ESCAPED_SPACE.length() : bytes;
+    }
+
+    private static boolean needsEscape(byte character) {
+        return character == '"' || character == '\\';
     }
 
     private void append(JsonLocation location) {
@@ -30,7 +52,7 @@ public final class ConcretePath {
         append('[');
         byte[] name = location.name();
         if (name == null) {
-            appendAscii(Integer.toString(location.index()));
+            length = DecimalText.write(location.index(), text, length);
         } else {
             appendQuoted(name);
         }
@@ -44,7 +66,7 @@ public final class ConcretePath {
                 appendAscii(PathScanner.ESCAPED_SPACE);
                 continue;
             }
-            if (name[i] == '"' || name[i] == '\\') {
+            if (needsEscape(name[i])) {
                 append('\\');
             }
             append(name[i]);
@@ -59,9 +81,6 @@ public final class ConcretePath {
     }
 
     private void append(int b) {
-        if (length == text.length) {
-            text = Arrays.copyOf(text, length + length / 2);
-        }
         text[length++] = (byte) b;
     }
 }

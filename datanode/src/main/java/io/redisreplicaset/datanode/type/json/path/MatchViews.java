@@ -5,6 +5,7 @@ import java.util.AbstractList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.IntBinaryOperator;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 
@@ -57,25 +58,29 @@ public final class MatchViews {
         // Reversed, the matches in arrays are mostly in edit order already, and then take linear time.
         int[] order = new int[locations.size()];
         Arrays.setAll(order, i -> order.length - 1 - i);
-        Comparator<Integer> byLocation = Comparator.comparing(locations::get, comparator);
-        sort(byLocation.thenComparing(Comparator.naturalOrder()), order, new int[order.length / 2], 0, order.length);
+        IntBinaryOperator byLocation = (first, second) -> {
+            int result = comparator.compare(locations.get(first), locations.get(second));
+            return result == 0 ? Integer.compare(first, second) : result;
+        };
+        sort(byLocation, order, new int[order.length / 2], 0, order.length);
         return order;
     }
 
-    private static void sort(Comparator<Integer> comparator, int[] order, int[] spare, int from, int to) {
+    private static void sort(IntBinaryOperator comparator, int[] order, int[] spare, int from, int to) {
         if (to - from < 2) {
             return;
         }
         int middle = from + (to - from) / 2;
         sort(comparator, order, spare, from, middle);
         sort(comparator, order, spare, middle, to);
-        if (comparator.compare(order[middle - 1], order[middle]) < 0) {
+        if (comparator.applyAsInt(order[middle - 1], order[middle]) < 0) {
             return;
         }
         System.arraycopy(order, from, spare, 0, middle - from);
         for (int left = 0, right = middle, next = from; next < right; next++) {
-            order[next] =
-                    right == to || comparator.compare(spare[left], order[right]) < 0 ? spare[left++] : order[right++];
+            order[next] = right == to || comparator.applyAsInt(spare[left], order[right]) < 0
+                    ? spare[left++]
+                    : order[right++];
         }
     }
 }
