@@ -148,6 +148,12 @@ public final class RequestParser {
         return 1;
     }
 
+    /// The length that the incomplete request will have if its further arguments are like the parsed ones.
+    public long expectedBytes() {
+        int parsed = parsedArguments();
+        return parsed == 0 ? position : position + (long) position * argumentsMissing / parsed;
+    }
+
     /// Parses one request from `buffer[from, to)`; `from` is always its first byte.
     ///
     /// @return whether the request is complete

@@ -25,6 +25,8 @@ final class QueryBuffer {
     /// The heap overhead of a parsed argument until its command ends. An empty argument takes only 6 bytes on the wire.
     private static final int ARGUMENT_BYTES = 48;
 
+    private static final int MAX_ARRAY_BYTES = Integer.MAX_VALUE - 8;
+
     private static final int LONG_REQUEST_BYTES = 256 * 1024;
 
     interface Sender {
@@ -149,20 +151,24 @@ final class QueryBuffer {
     }
 
     /// Chooses the query buffer's new size. It grows several times over, but not beyond the current request's
-    /// announced length. If memory is short, it grows only by 1/32.
+    /// announced or expected length. If memory is short, it grows only by 1/32.
     private int sizeFor(int needed) {
         long missing = parser.bytesMissing(needed);
         long known = missing > 1 ? needed + missing : needed;
+        long expected = known;
         if (parser.parsedBytes() > LONG_REQUEST_BYTES) {
-            // RESP does not announce the total size of a request with many arguments. Grow the buffer by 1/4, so that
-            // it is not resized on every read.
+            // RESP does not announce the total size of a request with many arguments. Grow the buffer by at least 1/4,
+            // so that it is not resized on every read. A resize near the end would take twice the request's memory.
             known = Math.max(known, parser.parsedBytes() * 5L / 4);
+            expected = Math.max(known, parser.expectedBytes() / 32 * 33 + MainEventLoop.READ_BYTES);
         }
-        long size = Math.max(needed, Math.min(known, Math.max(pending.length * GROWTH_FACTOR, MAX_PREALLOCATED_BYTES)));
-        boolean fitsBudget = budget.has(size);
-        return fitsBudget
-                ? (int) Math.min(size, Integer.MAX_VALUE - 8L)
-                : (int) Math.min(size, Math.min(needed + needed / 32L, Integer.MAX_VALUE - 8L));
+        long max = Math.clamp(pending.length * GROWTH_FACTOR, MAX_PREALLOCATED_BYTES, MAX_ARRAY_BYTES);
+        long expectedSize = Math.max(needed, Math.min(expected, max));
+        long size = Math.max(needed, Math.min(known, max));
+        if (expectedSize > size && budget.has(expectedSize)) {
+            return (int) expectedSize;
+        }
+        return (int) (budget.has(size) ? size : Math.min(size, needed + needed / 32L));
     }
 
     private void replacePending(byte[] next) {
