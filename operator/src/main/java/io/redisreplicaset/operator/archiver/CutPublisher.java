@@ -5,6 +5,7 @@ import io.redisreplicaset.operator.archive.LastCut;
 import io.redisreplicaset.operator.archive.Timeline;
 import io.redisreplicaset.operator.archive.Window;
 import io.redisreplicaset.operator.archive.Windows;
+import io.redisreplicaset.operator.text.Digests;
 import io.redisreplicaset.operator.transfer.DamagedFileException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -81,7 +82,9 @@ final class CutPublisher {
         }
         Cut cut = next.cut();
         byte[] content = Cut.content(next.positions());
-        boolean isWritten = directory.root().write(cut.path(), new ByteArrayInputStream(content), content.length);
+        boolean isWritten = directory
+                .root()
+                .write(cut.path(), new ByteArrayInputStream(content), content.length, Digests.sha256(content));
         synchronized (this) {
             unwritten = Optional.empty();
             if (isWritten) {
