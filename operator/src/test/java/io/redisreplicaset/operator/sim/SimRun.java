@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.sim;
 
+import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.sim.Rules.Rule;
 import io.redisreplicaset.operator.topology.model.DataLoss;
 import java.time.Duration;
@@ -165,7 +166,10 @@ final class SimRun {
 
     private void requireNoLossIfPlanned() {
         Optional<DataLoss> loss = sim.store().record().lastDataLoss();
-        if (mix.isOnlyPlanned() && settings.persistent() && loss.isPresent()) {
+        // Clean stops lose nothing because a blocked election waits for the last master. The policy limits that wait.
+        boolean mayHaveGivenUp = sim.intent().acceptDataLossAfter().isPresent()
+                && sim.events().containsKey(Reason.FAILOVER_BLOCKED);
+        if (mix.isOnlyPlanned() && settings.persistent() && !mayHaveGivenUp && loss.isPresent()) {
             throw new Violation(Rule.CLEAN_STOPS_LOSE_NOTHING, loss.get().toString());
         }
     }
