@@ -32,10 +32,12 @@ public final class SourceEvents {
             return Optional.empty();
         }
         Optional<Action.Emit> event = SourceStatusReport.event(last, report.state(), report.message());
-        if (last != report.state()) {
-            boolean needsApproval = report.state() == SourceState.HOLDS_DATA || report.state() == SourceState.DIVERGED;
-            approvalDue =
-                    Optional.of(now.plus(APPROVAL_GRACE)).filter(_ -> needsApproval && desired.isRestoringInPlace());
+        boolean awaitsApproval = desired.isRestoringInPlace()
+                && (report.state() == SourceState.HOLDS_DATA || report.state() == SourceState.DIVERGED);
+        // An earlier operator may have stored this state and stopped before its Warning was due.
+        boolean isUnreported = awaitsApproval && lastEmitted.isEmpty() && approvalDue.isEmpty();
+        if (last != report.state() || isUnreported) {
+            approvalDue = Optional.of(now.plus(APPROVAL_GRACE)).filter(_ -> awaitsApproval);
         } else if (approvalDue.isEmpty() && (!isFailing || event.equals(lastEmitted))) {
             return Optional.empty();
         }

@@ -68,6 +68,17 @@ final class SourceEventsTest {
     }
 
     @Test
+    void a_restarted_operator_warns_of_an_approval_that_stays_missing() {
+        long due = SourceEvents.APPROVAL_GRACE.toSeconds();
+        isRestoringInPlace = true;
+        stored = Optional.of(SourceState.HOLDS_DATA);
+
+        assertThat(report(0, SourceState.HOLDS_DATA, "")).isEmpty();
+        assertThat(report(due, SourceState.HOLDS_DATA, "")).contains(Reason.SOURCE_REFUSED);
+        assertThat(report(3 * due, SourceState.HOLDS_DATA, "")).isEmpty();
+    }
+
+    @Test
     void a_cutover_that_came_with_the_volumes_is_not_announced() {
         report(0, SourceState.CONNECTING, "");
         assertThat(report(1, SourceState.CUT_OVER, "")).isEmpty();
