@@ -62,6 +62,29 @@ final class BestCopyIT {
         }
     }
 
+    @Test
+    void a_member_with_the_recorded_aof_of_format_5_that_was_kept_aside_gets_a_full_sync() throws IOException {
+        Path aof = Files.createDirectories(directory.resolve("kv-1/appendonlydir"));
+        try (var recorded = Files.newDirectoryStream(Path.of("src/test/resources/format-5/kept-aside/appendonlydir"))) {
+            for (Path file : recorded) {
+                Files.copy(file, aof.resolve(file.getFileName()));
+            }
+        }
+        try (MemberSet set = MemberSet.start(directory, 1)) {
+            set.elect(1, 0);
+            set.node(0).await("writesOpen", "1");
+            Member replica = set.add(directory, "--appendonly", "yes");
+            try (Wire client = replica.client()) {
+                assertThat(client.callText("EXISTS", "foreign")).isEqualTo("1");
+
+                replica.follow(1, set.node(0));
+
+                replica.await("synced", "1");
+                assertThat(client.callText("EXISTS", "foreign")).isEqualTo("0");
+            }
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void a_member_whose_base_has_no_position_keeps_its_files_and_gets_a_full_sync(boolean rewritesAndRestarts)
