@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.keyspace;
 
+import java.util.function.BiPredicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -9,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 public final class EvictionPool {
     private static final int MAX_REMEMBERED = 16;
 
-    /// How many pinned keys ([SlotFilter]) in a row make one sample give up.
+    /// How many pinned ([SlotFilter]) or needed keys in a row make one sample give up.
     private static final int MAX_PINNED_DRAWS = 128;
 
     /// A key to evict, and its database.
@@ -22,6 +23,7 @@ public final class EvictionPool {
 
     private final Keyspace keyspace;
     private final RandomGenerator random;
+    private final BiPredicate<Database, StoredKey> isNeeded;
 
     /// Sorted by rank, with the next key to evict last.
     private final @Nullable Candidate[] candidates = new @Nullable Candidate[MAX_REMEMBERED];
@@ -29,8 +31,10 @@ public final class EvictionPool {
     private int count;
     private int nextDatabase;
 
-    public EvictionPool(Keyspace keyspace, RandomGenerator random) {
+    /// @param isNeeded whether a key must not be evicted now
+    public EvictionPool(Keyspace keyspace, RandomGenerator random, BiPredicate<Database, StoredKey> isNeeded) {
         this.keyspace = keyspace;
+        this.isNeeded = isNeeded;
         this.random = random;
     }
 
@@ -51,10 +55,14 @@ public final class EvictionPool {
         };
     }
 
-    private static @Nullable StoredKey sampleKey(Database database, EvictionPolicy policy, RandomGenerator random) {
+    private boolean isSpared(Database database, StoredKey key) {
+        return database.isPinned(key) || isNeeded.test(database, key);
+    }
+
+    private @Nullable StoredKey sampleKey(Database database, EvictionPolicy policy) {
         for (int draw = 0; draw < MAX_PINNED_DRAWS && database.visibleSize() > 0; draw++) {
             StoredKey key = policy.isVolatile() ? database.expiring().random(random) : database.sample(random);
-            if (key == null || !database.isPinned(key)) {
+            if (key == null || !isSpared(database, key)) {
                 return key;
             }
         }
@@ -65,7 +73,7 @@ public final class EvictionPool {
         for (int i = 0; i < keyspace.databaseCount(); i++) {
             nextDatabase = (nextDatabase + 1) % keyspace.databaseCount();
             Database database = keyspace.database(nextDatabase);
-            StoredKey key = sampleKey(database, policy, random);
+            StoredKey key = sampleKey(database, policy);
             if (key != null) {
                 return new Victim(database, key);
             }
@@ -90,7 +98,7 @@ public final class EvictionPool {
     private @Nullable Victim stillThere(Candidate candidate, EvictionPolicy policy) {
         Database database = keyspace.database(candidate.key.database());
         StoredKey key = database.find(candidate.key);
-        return key == null || database.isPinned(key) || (policy.isVolatile() && !key.hasExpiry())
+        return key == null || isSpared(database, key) || (policy.isVolatile() && !key.hasExpiry())
                 ? null
                 : new Victim(database, key);
     }
@@ -103,7 +111,7 @@ public final class EvictionPool {
         for (Database database : keyspace.databases()) {
             long present = policy.isVolatile() ? database.expiringSize() : database.size();
             for (int i = 0; i < Math.min(samples, present); i++) {
-                StoredKey key = sampleKey(database, policy, random);
+                StoredKey key = sampleKey(database, policy);
                 if (key != null) {
                     found = true;
                     consider(database, key, rank(key, policy));

@@ -82,13 +82,13 @@ final class RequestQueue {
 
     /// Like [#forEach], but frees each block before its requests are visited, so that they can use its memory.
     ///
-    /// @param keeps whether the visited requests may still be needed. Once false, it must stay false
-    void drain(BooleanSupplier keeps, Consumer<Request> visitor) {
+    /// @param mayRunAgain whether the visited requests may still be needed. Once false, it must stay false
+    void drain(BooleanSupplier mayRunAgain, Consumer<Request> visitor) {
         int kept = 0;
-        for (Iterator<Part> unvisited = parts.iterator(); unvisited.hasNext() && keeps.getAsBoolean(); kept++) {
+        for (Iterator<Part> unvisited = parts.iterator(); unvisited.hasNext() && mayRunAgain.getAsBoolean(); kept++) {
             visit(unvisited.next(), visitor, false);
         }
-        if (kept < parts.size() || !keeps.getAsBoolean()) {
+        if (kept < parts.size() || !mayRunAgain.getAsBoolean()) {
             for (int i = 0; i < kept; i++) {
                 free(parts.removeFirst());
             }

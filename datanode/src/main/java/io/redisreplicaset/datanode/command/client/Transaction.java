@@ -128,9 +128,9 @@ public final class Transaction {
         requests.forEach(withSpec(visitor));
     }
 
-    /// Like [#forEach], but frees the commands on the way, once `keeps` is false.
-    public void drain(BooleanSupplier keeps, BiConsumer<CommandSpec, Request> visitor) {
-        requests.drain(keeps, withSpec(visitor));
+    /// Like [#forEach], but frees the commands on the way, once `mayRunAgain` is false.
+    public void drain(BooleanSupplier mayRunAgain, BiConsumer<CommandSpec, Request> visitor) {
+        requests.drain(mayRunAgain, withSpec(visitor));
     }
 
     private Consumer<Request> withSpec(BiConsumer<CommandSpec, Request> visitor) {

@@ -38,7 +38,7 @@ public final class ErrorReply extends RuntimeException {
         return new ErrorReply(text, Origin.OWN_LIMIT);
     }
 
-    /// Whether Redis would have run the request.
+    /// Whether this error comes from a fixed limit or a lack of memory, and not from an invalid request.
     public boolean isDueToLimit() {
         return origin != Origin.REQUEST;
     }

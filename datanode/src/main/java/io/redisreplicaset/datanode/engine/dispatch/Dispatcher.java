@@ -419,7 +419,7 @@ public final class Dispatcher {
 
     private void fail(Invocation in, int replyMark, ErrorReply failure) {
         if (failure.lacksMemory() && !attempt.isPostponed() && !scriptYield.isActive() && !hasChanged(in)) {
-            attempt.tryPostpone();
+            attempt.tryPostpone(in.database(), in.spec(), in.request());
         }
         if (!attempt.isPostponed()) {
             failures.fail(in, replyMark, failure);
@@ -509,8 +509,8 @@ public final class Dispatcher {
         boolean[] hasEffects = {false};
         // Do not replicate EXEC itself: each queued write is buffered for replication.
         exec.propagateNothing();
-        BooleanSupplier keeps = () -> attempt.isPostponed() || attempt.isRepeatable();
-        transaction.drain(keeps, (spec, request) -> {
+        BooleanSupplier mayRunAgain = () -> attempt.isPostponed() || attempt.isRepeatable();
+        transaction.drain(mayRunAgain, (spec, request) -> {
             if (attempt.isPostponed()) {
                 return;
             }

@@ -145,6 +145,8 @@ public final class Scripts implements ScriptControl, InfoSource {
         try {
             // Not a type switch: the JVM takes a millisecond to link one, which the first script would wait for.
             if (code instanceof LibraryFunction function) {
+                // A function can change the variables of its library, so it must not run twice.
+                memoryLimits.reservations().attempt().hadEffect();
                 functions.engine().call(function, keys, arguments, run, in.reply());
             } else {
                 engine().run((Script) code, keys, arguments, run, in.reply());

@@ -83,7 +83,7 @@ public final class Eviction {
                 && !evictsAsReplica(env.settings(), env.clock(), dataset.state(), dataset.loadProgress(), ports, pause);
         // Sample keys with a fast generator: SecureRandom would dominate the cost of an eviction.
         this.pool = new EvictionPool(
-                dataset.keyspace(), new SplittableRandom(env.clock().nanos()));
+                dataset.keyspace(), new SplittableRandom(env.clock().nanos()), throttle.waits()::needs);
     }
 
     private static boolean evictsAsReplica(

@@ -60,7 +60,7 @@ public final class EvictionDemand {
         private long awaitedPass = -1;
 
         private long demandedBytes;
-        private boolean isInVain;
+        private boolean ranOutOfKeys;
 
         /// See [EvictionDemand#spaceToEvictFor].
         boolean holds(long bytes, long freeBytes) {
@@ -70,7 +70,7 @@ public final class EvictionDemand {
                 needsPass = true;
                 keyspace.memory().endExpendableSnapshot();
             }
-            isInVain |= isExhausted;
+            ranOutOfKeys |= isExhausted;
             boolean holds = space > 0 || (!isFree(freeBytes) && defragments(freeBytes));
             if (holds) {
                 // The demand lasts through the pass, or other writes would fill the space again.
@@ -101,8 +101,8 @@ public final class EvictionDemand {
         }
 
         /// Whether eviction has run out of keys during the wait.
-        boolean isInVain() {
-            return isInVain;
+        boolean ranOutOfKeys() {
+            return ranOutOfKeys;
         }
     }
 

@@ -2,6 +2,8 @@ package io.redisreplicaset.datanode.engine.limits;
 
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.engine.limits.WriteAttempt.Shortfall;
+import io.redisreplicaset.datanode.keyspace.Database;
+import io.redisreplicaset.datanode.keyspace.StoredKey;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -17,6 +19,7 @@ public final class MemoryWaits {
 
     private static final class Entry {
         final EvictionDemand.Wait wait;
+        Operands operands = Operands.NONE;
         long dataBytes;
         long totalBytes;
         int repeats;
@@ -43,16 +46,15 @@ public final class MemoryWaits {
         if (entry != null && entry.repeats == MAX_REPEATS) {
             return false;
         }
-        return protectsSnapshot.getAsBoolean() || (use.evictsKeys() && (entry == null || !entry.wait.isInVain()));
+        return protectsSnapshot.getAsBoolean() || (use.evictsKeys() && (entry == null || !entry.wait.ranOutOfKeys()));
     }
 
-    /// Lets the request wait for what it has lacked, and returns true, unless that cannot help.
+    /// Makes the request wait for what it has lacked. Returns false if waiting cannot help.
     ///
     /// @param storedBytes the size of the data set before the request
-    boolean repeat(Client client, Shortfall lacked, long storedBytes) {
-        long keptBytes = use.evictsKeys() ? 0 : storedBytes;
-        long maxDataBytes =
-                use.evictsKeys() ? demand.maxWriteBytes() : use.budget().ceilingBytes() - keptBytes;
+    boolean repeat(Client client, Shortfall lacked, Operands operands, long storedBytes) {
+        long keptBytes = use.evictsKeys() ? operands.bytes() : storedBytes;
+        long maxDataBytes = (use.evictsKeys() ? demand.maxWriteBytes() : use.budget().ceilingBytes()) - keptBytes;
         if (lacked.totalBytes() < Reservations.LARGE_BYTES
                 || lacked.dataBytes() > maxDataBytes
                 || lacked.totalBytes() > use.budget().loadBytes() - keptBytes
@@ -60,10 +62,11 @@ public final class MemoryWaits {
             return false;
         }
         Entry entry = entryOf(client);
-        long unseenBytes = Math.max(lacked.takenBytes(), entry.totalBytes) / GROWTH_DIVISOR;
-        long unseenDataBytes = Math.min(unseenBytes, lacked.dataBytes() / GROWTH_DIVISOR);
-        entry.dataBytes = Math.min(maxDataBytes, Math.max(entry.dataBytes, lacked.dataBytes() + unseenDataBytes));
-        entry.totalBytes = Math.max(entry.totalBytes, lacked.totalBytes()) + unseenBytes;
+        long extraBytes = Math.max(lacked.takenBytes(), entry.totalBytes) / GROWTH_DIVISOR;
+        long extraDataBytes = Math.min(extraBytes, lacked.dataBytes() / GROWTH_DIVISOR);
+        entry.dataBytes = Math.min(maxDataBytes, Math.max(entry.dataBytes, lacked.dataBytes() + extraDataBytes));
+        entry.totalBytes = Math.max(entry.totalBytes, lacked.totalBytes()) + extraBytes;
+        entry.operands = operands;
         entry.repeats++;
         entry.wait.renew();
         return true;
@@ -87,6 +90,11 @@ public final class MemoryWaits {
         return entry.wait.holds(
                 Math.max(SnapshotThrottle.LARGE_BYTES, Math.max(estimatedBytes, entry.dataBytes)),
                 Math.max(estimatedBytes, entry.totalBytes));
+    }
+
+    /// Whether a waiting request needs the key, so that it must not be evicted.
+    public boolean needs(Database database, StoredKey key) {
+        return !entries.isEmpty() && entries.values().stream().anyMatch(entry -> entry.operands.contains(database, key));
     }
 
     private Entry entryOf(Client client) {

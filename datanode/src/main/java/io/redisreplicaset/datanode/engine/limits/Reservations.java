@@ -91,11 +91,11 @@ public final class Reservations implements BufferMemory, Memory.Guard {
 
     @Override
     public boolean affords(long bytes) {
-        return isWithinCeiling(bytes) && (pressure.isPlentiful(bytes) || obtainForData(bytes) || refuse(bytes, 0));
+        return isWithinCeiling(bytes) && (pressure.isPlentiful(bytes) || obtainForData(bytes) || recordRefusal(bytes, 0));
     }
 
     /// Records what the running request has lacked, and returns false. No key is evicted for a read.
-    private boolean refuse(long dataBytes, long heapBytes) {
+    private boolean recordRefusal(long dataBytes, long heapBytes) {
         if (!work.isReading()) {
             attempt.lacked(dataBytes, heapBytes);
         }
@@ -136,7 +136,7 @@ public final class Reservations implements BufferMemory, Memory.Guard {
                 return true;
             }
             if (moreBytes > ceilingBytes || !pressure.lazyFreeStep()) {
-                return refuse(moreBytes, 0);
+                return recordRefusal(moreBytes, 0);
             }
         }
         return true;
@@ -192,7 +192,7 @@ public final class Reservations implements BufferMemory, Memory.Guard {
         long total = heapBytes + dataBytes + chunkBytes;
         boolean spills = !pressure.isPlentiful(total) && chunks.fitOnDisk(chunkBytes, priority());
         long bytes = spills ? total - chunkBytes : total;
-        return pressure.obtain(bytes, true, priority()) ? reserveHeap(heapBytes) : refuse(dataBytes, bytes - dataBytes);
+        return pressure.obtain(bytes, true, priority()) ? reserveHeap(heapBytes) : recordRefusal(dataBytes, bytes - dataBytes);
     }
 
     private boolean reserveHeap(long bytes, Priority priority) {
@@ -205,7 +205,7 @@ public final class Reservations implements BufferMemory, Memory.Guard {
             return false;
         }
         if (!reserve(bytes, bytes >= LARGE_BYTES, priority)) {
-            return refuse(0, bytes);
+            return recordRefusal(0, bytes);
         }
         attempt.reservedHeap(work.isReading() ? 0 : bytes);
         return true;

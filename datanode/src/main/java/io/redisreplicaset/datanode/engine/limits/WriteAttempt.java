@@ -1,7 +1,10 @@
 package io.redisreplicaset.datanode.engine.limits;
 
 import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.spec.CommandSpec;
+import io.redisreplicaset.datanode.keyspace.Database;
 import io.redisreplicaset.datanode.memory.Memory;
+import io.redisreplicaset.datanode.resp.Request;
 import org.jspecify.annotations.Nullable;
 
 /// One run of a client's write, script or transaction. The arguments of `COPY` or of a wildcard path do not show how
@@ -78,8 +81,10 @@ public final class WriteAttempt {
     }
 
     /// Postpones the request, whose command has lacked memory and changed nothing, if waiting can help it.
-    public void tryPostpone() {
-        isPostponed = client != null && shortfall != null && waits.repeat(client, shortfall, initialDataBytes);
+    public void tryPostpone(Database database, CommandSpec spec, Request request) {
+        isPostponed = client != null
+                && shortfall != null
+                && waits.repeat(client, shortfall, Operands.of(database, spec, request), initialDataBytes);
     }
 
     /// Whether the request must stop, and its reply be discarded.

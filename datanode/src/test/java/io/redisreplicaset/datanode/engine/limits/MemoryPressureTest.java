@@ -239,6 +239,54 @@ final class MemoryPressureTest {
         assertNothingWasRefused();
     }
 
+    private void fillCacheBesideString(String policy, int length) {
+        fillCache();
+        writer.send("FLUSHALL SYNC");
+        writer.send("CONFIG SET maxmemory-policy volatile-random");
+        writer.send("SETRANGE big " + (length - 1) + " x");
+        for (int i = 0; i < 16_000; i++) {
+            writer.send("SETEX", "key" + i, "100000", "x".repeat(4000));
+            node.takePropagated();
+        }
+        writer.send("CONFIG SET maxmemory-policy " + policy);
+        node.advanceTime(1);
+        liveBytes = 20 * MIB;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"APPEND big x", "COPY big other", "SETRANGE big 40000000 x"})
+    void a_write_that_does_not_fit_beside_its_own_key_is_refused_and_costs_no_keys(String write) {
+        fillCacheBesideString("allkeys-lru", 35 * MIB);
+        String keys = writer.send("DBSIZE");
+
+        assertThat(replyAfterWaiting(write.split(" "))).startsWith("-OOM");
+        assertThat(writer.send("DBSIZE")).isEqualTo(keys);
+        assertThat(writer.send("STRLEN big")).isEqualTo(":" + 35 * MIB);
+    }
+
+    @Test
+    void the_key_of_a_write_is_not_evicted_for_it() {
+        fillCacheBesideString("volatile-ttl", 15 * MIB);
+        writer.send("EXPIRE big 1000");
+
+        assertThat(replyAfterWaiting("APPEND", "big", "x")).isEqualTo(":" + (15 * MIB + 1));
+    }
+
+    @Test
+    void a_function_does_not_run_again() {
+        fillCacheBesideDocument();
+        String library = """
+                #!lua name=counter
+                local runs = 0
+                redis.register_function('f', function() runs = runs + 1 redis.pcall('SETRANGE', 'a', 15000000, 'x') end)
+                redis.register_function('runs', function() return runs end)""";
+        assertThat(replyAfterWaiting("FUNCTION", "LOAD", library)).contains("counter");
+
+        replyAfterWaiting("FCALL", "f", "0");
+
+        assertThat(replyAfterWaiting("FCALL", "runs", "0")).isEqualTo(":1");
+    }
+
     @Test
     void a_script_that_lacks_memory_for_its_first_write_runs_again_after_eviction() {
         fillCacheBesideDocument();

@@ -173,7 +173,6 @@ public final class StringCommands {
                 .readsArgumentsInPlace()
                 .keys(new KeySpec.Range(1, -1, 2, KeyUse.CREATES))
                 .largeValues(index -> index % 2 == 0)
-                .readsArgumentsInPlace()
                 .runs(StringCommands::mSetNx));
         MsetexCommand.register(table);
         CompareCommands.register(table);

@@ -40,7 +40,7 @@ final class JsonWrite implements AutoCloseable {
     /// A larger parsed argument is off the heap.
     private static final int MAX_HEAP_INPUT_BYTES = 8 * 1024;
 
-    /// Printing a path takes up to this many times the bytes of its names, with escapes and a growing buffer.
+    /// Printing a path takes up to this many times the bytes of its names, because of escapes and copies.
     private static final int PATH_COPIES = 5;
 
     /// The record of a key and its share of the hash table, besides its name.
