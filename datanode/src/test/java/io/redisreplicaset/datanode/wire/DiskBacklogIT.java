@@ -82,6 +82,25 @@ final class DiskBacklogIT {
     }
 
     @Test
+    void a_disk_backlog_that_was_just_turned_off_serves_no_partial_resync() throws IOException {
+        try (Server master = start("master", "1gb");
+                Server replica = start("replica", "0");
+                Wire client = master.wire()) {
+            writeWithout(replica, master);
+            String replid = master.info("master_replid");
+            String offset = master.info("repl_backlog_first_byte_offset");
+
+            // One packet, so that no tick comes between the two commands.
+            client.sendText("CLIENT REPLY SKIP\r\nCONFIG SET repl-backlog-disk-size 0\r\nPSYNC %s %s\r\n"
+                    .formatted(replid, offset));
+
+            master.awaitInfo("sync_partial_err", "1");
+            assertThat(master.info("sync_partial_ok")).isEqualTo("0");
+            replica.signal("CONT");
+        }
+    }
+
+    @Test
     void a_damaged_segment_causes_a_full_sync() throws IOException {
         try (Server master = start("master", "1gb");
                 Server replica = start("replica", "0")) {

@@ -382,6 +382,8 @@ public final class Replication
         if (isReplica() && !follower().link().isConnected()) {
             throw new ErrorReply("NOMASTERLINK Can't SYNC while not connected with my master");
         }
+        // As in Redis, a CONFIG SET that has just shortened the backlog applies to this request.
+        sizing.tick(snapshots.unlinkedBytes(), in.nowNanos());
         requests.sync(in);
     }
 
