@@ -167,8 +167,8 @@ final class SimRun {
     private void requireNoLossIfPlanned() {
         Optional<DataLoss> loss = sim.store().record().lastDataLoss();
         // Clean stops lose nothing because a blocked election waits for the last master. The policy limits that wait.
-        boolean mayHaveGivenUp = sim.intent().acceptDataLossAfter().isPresent()
-                && sim.events().containsKey(Reason.FAILOVER_BLOCKED);
+        boolean mayHaveGivenUp =
+                sim.intent().acceptDataLossAfter().isPresent() && sim.events().containsKey(Reason.FAILOVER_BLOCKED);
         if (mix.isOnlyPlanned() && settings.persistent() && !mayHaveGivenUp && loss.isPresent()) {
             throw new Violation(Rule.CLEAN_STOPS_LOSE_NOTHING, loss.get().toString());
         }

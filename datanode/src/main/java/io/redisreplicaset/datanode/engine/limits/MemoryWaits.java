@@ -54,7 +54,8 @@ public final class MemoryWaits {
     /// @param storedBytes the size of the data set before the request
     boolean repeat(Client client, Shortfall lacked, Operands operands, long storedBytes) {
         long keptBytes = use.evictsKeys() ? operands.bytes() : storedBytes;
-        long maxDataBytes = (use.evictsKeys() ? demand.maxWriteBytes() : use.budget().ceilingBytes()) - keptBytes;
+        long maxDataBytes =
+                (use.evictsKeys() ? demand.maxWriteBytes() : use.budget().ceilingBytes()) - keptBytes;
         if (lacked.totalBytes() < Reservations.LARGE_BYTES
                 || lacked.dataBytes() > maxDataBytes
                 || lacked.totalBytes() > use.budget().loadBytes() - keptBytes
@@ -94,7 +95,8 @@ public final class MemoryWaits {
 
     /// Whether a waiting request needs the key, so that it must not be evicted.
     public boolean needs(Database database, StoredKey key) {
-        return !entries.isEmpty() && entries.values().stream().anyMatch(entry -> entry.operands.contains(database, key));
+        return !entries.isEmpty()
+                && entries.values().stream().anyMatch(entry -> entry.operands.contains(database, key));
     }
 
     private Entry entryOf(Client client) {

@@ -91,7 +91,8 @@ public final class Reservations implements BufferMemory, Memory.Guard {
 
     @Override
     public boolean affords(long bytes) {
-        return isWithinCeiling(bytes) && (pressure.isPlentiful(bytes) || obtainForData(bytes) || recordRefusal(bytes, 0));
+        return isWithinCeiling(bytes)
+                && (pressure.isPlentiful(bytes) || obtainForData(bytes) || recordRefusal(bytes, 0));
     }
 
     /// Records what the running request has lacked, and returns false. No key is evicted for a read.
@@ -192,7 +193,9 @@ public final class Reservations implements BufferMemory, Memory.Guard {
         long total = heapBytes + dataBytes + chunkBytes;
         boolean spills = !pressure.isPlentiful(total) && chunks.fitOnDisk(chunkBytes, priority());
         long bytes = spills ? total - chunkBytes : total;
-        return pressure.obtain(bytes, true, priority()) ? reserveHeap(heapBytes) : recordRefusal(dataBytes, bytes - dataBytes);
+        return pressure.obtain(bytes, true, priority())
+                ? reserveHeap(heapBytes)
+                : recordRefusal(dataBytes, bytes - dataBytes);
     }
 
     private boolean reserveHeap(long bytes, Priority priority) {
