@@ -27,6 +27,8 @@ class Suite(Protocol):
     tools: list[str]
     # A broken setup fails equally against both servers, which would otherwise count as a success.
     min_passed: int
+    # The tests that fail on a documented difference from Redis 7.4, each with a text that its failure must contain.
+    intended_failures: dict[str, str]
 
     def install(self) -> str:
         """Returns the library's version."""
@@ -42,6 +44,7 @@ class GoRedis:
 
     tools = ["go", "redis-cli"]
     min_passed = 590
+    intended_failures: dict[str, str] = {}
     program = HOME / "go-redis"
 
     def install(self) -> str:
@@ -72,6 +75,8 @@ class NodeRedis:
 
     tools = ["npm", "apt-get"]
     min_passed = 300
+    # Expects an empty list of modules, but JSON and Bloom filters are built in.
+    intended_failures = {"HELLO client.hello (#1)": "ReJSON"}
     sources = HOME / "node-redis"
     dependencies = HOME / "npm"
 
