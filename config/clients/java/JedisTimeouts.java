@@ -28,14 +28,15 @@ final class JedisTimeouts {
                 .build();
     }
 
-    // The blocking timeout also applies to subscribers, hence the PING.
+    // The blocking timeout also applies to subscribers, so they repeat their SUBSCRIBE as a heartbeat.
+    // Do not use ping(): with RESP3, a fast PONG ends the subscription with "Unexpected message".
     static void subscribe(RedisClient client, String channel, Consumer<String> handle) throws InterruptedException {
         while (true) {
-            var pings = Executors.newSingleThreadScheduledExecutor();
+            var heartbeat = Executors.newSingleThreadScheduledExecutor();
             var subscriber = new JedisPubSub() {
                 @Override
                 public void onSubscribe(String name, int count) {
-                    pings.scheduleAtFixedRate(this::ping, 1, 1, TimeUnit.SECONDS);
+                    heartbeat.schedule(() -> subscribe(channel), 1, TimeUnit.SECONDS);
                 }
 
                 @Override
@@ -48,7 +49,7 @@ final class JedisTimeouts {
             } catch (JedisConnectionException lost) {
                 Thread.sleep(100);
             } finally {
-                pings.shutdownNow();
+                heartbeat.shutdownNow();
             }
         }
     }

@@ -23,9 +23,13 @@ final class Workload {
         var client = JedisTimeouts.connect(host, password);
         repeat("write", () -> client.rpush("jedis:log", next()) > 0);
         repeat("job", () -> client.blpop(2, "jedis:jobs") != null);
-        Executors.newSingleThreadExecutor().submit(() -> {
-            JedisTimeouts.subscribe(client, "jedis", _ -> System.out.println("message"));
-            return null;
+        Thread.ofPlatform().start(() -> {
+            try {
+                JedisTimeouts.subscribe(client, "jedis", _ -> System.out.println("message"));
+            } catch (InterruptedException | RuntimeException failure) {
+                failure.printStackTrace();
+                System.exit(1);
+            }
         });
         fillPoolOnRequest(() -> client.blpop(1, "empty"));
     }
