@@ -27,7 +27,8 @@ record Operands(int database, Set<KeyBytes> keys, long bytes) {
         spec.findKeyUses(request, (use, index) -> {
             if (use != KeyUse.OVERWRITES && use != KeyUse.DELETES && keys.size() < MAX_KEYS) {
                 byte[] name = request.bytes(index);
-                if (database.find(name) instanceof StoredKey key && keys.add(new KeyBytes(name))) {
+                StoredKey key = database.find(name);
+                if (key != null && keys.add(new KeyBytes(name))) {
                     bytes[0] += database.memoryOf(key, ELEMENT_SAMPLES);
                 }
             }
