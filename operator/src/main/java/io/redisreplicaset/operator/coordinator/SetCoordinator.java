@@ -20,7 +20,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,7 +65,7 @@ public final class SetCoordinator implements AutoCloseable {
     private final FailoverStopwatch stopwatch;
     private CoordinatorState memory;
     private SetRecord record;
-    private final Map<String, LastSeen> lastSeen = new HashMap<>();
+    private Map<String, LastSeen> lastSeen = Map.of();
     private final DisplacedCopyEvents displacedCopies = new DisplacedCopyEvents();
     private @Nullable SetIntent lastIntent;
     private volatile @Nullable ClusterView lastView;
@@ -321,7 +320,7 @@ public final class SetCoordinator implements AutoCloseable {
         ObservedChanges.ofNodes(lastSeen, view).forEach(emit);
         for (ObservedNode node : view.observed().nodes()) {
             node.status().known().ifPresent(known -> {
-                LastSeen before = lastSeen.put(node.name(), new LastSeen(known, node.deleting()));
+                LastSeen before = lastSeen.get(node.name());
                 if (before != null) {
                     ReplicationEvents.between(before.status(), known, node.name(), view.observed())
                             .forEach(emit);
@@ -334,11 +333,7 @@ public final class SetCoordinator implements AutoCloseable {
                         .forEach(emit);
             });
         }
-        // Forget only the nodes that were scaled away. Any other missing node will be re-created, and its new status is
-        // then compared with the old one.
-        lastSeen.keySet()
-                .removeIf(name ->
-                        !view.intent().wants(name) && view.observed().node(name).isEmpty());
+        lastSeen = ObservedChanges.remember(lastSeen, view);
         SetIntent then = lastIntent;
         if (then != null) {
             ObservedChanges.ofScale(then, view.intent()).forEach(emit);

@@ -11,6 +11,7 @@ import io.redisreplicaset.operator.topology.model.ObservedNode;
 import io.redisreplicaset.operator.topology.model.RuntimeChanges;
 import io.redisreplicaset.operator.topology.model.SetIntent;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +25,31 @@ public final class ObservedChanges {
     ///
     /// @param status the data node's last reported status
     /// @param wasLeaving whether its deletion had been requested
-    public record LastSeen(NodeStatus status, boolean wasLeaving) {}
+    /// @param wasRemoved whether its pod or process has been removed since
+    public record LastSeen(NodeStatus status, boolean wasLeaving, boolean wasRemoved) {
+        /// A node may stop answering before the request to delete it is observed, but its removal is always observed.
+        /// A removal can also follow a crash, so a possible loss of writes is still reported.
+        private boolean explainsRestart(NodeStatus now) {
+            return wasLeaving || (wasRemoved && now.intact());
+        }
+    }
+
+    /// Returns the observations to compare the next view with. It forgets only the nodes that were scaled away: any
+    /// other missing node will be re-created.
+    public static Map<String, LastSeen> remember(Map<String, LastSeen> lastSeen, ClusterView view) {
+        Map<String, LastSeen> next = new HashMap<>();
+        lastSeen.forEach((name, seen) -> {
+            if (view.observed().node(name).isPresent()) {
+                next.put(name, seen);
+            } else if (view.intent().wants(name)) {
+                next.put(name, new LastSeen(seen.status(), seen.wasLeaving(), true));
+            }
+        });
+        for (ObservedNode node : view.observed().nodes()) {
+            node.status().known().ifPresent(now -> next.put(node.name(), new LastSeen(now, node.deleting(), false)));
+        }
+        return next;
+    }
 
     /// Returns Events for what changed on each data node since the previous observation.
     ///
@@ -59,7 +84,7 @@ public final class ObservedChanges {
         List<Action.Emit> events = new ArrayList<>();
         if (!then.nodeId().equals(now.nodeId())) {
             events.add(Action.emit(Reason.NODE_REPLACED, name + " has a new disk and needs a full sync", name));
-        } else if (!then.runId().equals(now.runId()) && !seen.wasLeaving()) {
+        } else if (!then.runId().equals(now.runId()) && !seen.explainsRestart(now)) {
             events.add(Action.emit(
                     Reason.NODE_RESTARTED,
                     name + " has restarted" + (now.intact() ? "" : ", and may have lost writes"),

@@ -8,15 +8,13 @@ import io.redisreplicaset.operator.resource.ObservedNodeBuilder;
 import io.redisreplicaset.operator.resource.ViewFixture;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.Attempt;
-import io.redisreplicaset.operator.topology.model.ObservedNode;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class ObservedChangesTest {
-    private final Map<String, ObservedChanges.LastSeen> lastSeen = new HashMap<>();
+    private Map<String, ObservedChanges.LastSeen> lastSeen = Map.of();
 
     @Test
     void a_newly_observed_node_causes_no_event() {
@@ -116,9 +114,30 @@ final class ObservedChangesTest {
     void a_node_that_was_unreachable_is_compared_with_its_last_known_status() {
         observe(ObservedNodeBuilder.replica(1));
         assertThat(observe(ObservedNodeBuilder.replica(1).silent())).isEmpty();
-        assertThat(observe()).isEmpty();
 
         assertThat(observe(ObservedNodeBuilder.replica(1).inProcess(2))).hasSize(1);
+    }
+
+    @Test
+    void a_replaced_pod_that_stopped_answering_before_its_deletion_was_seen_causes_no_event() {
+        observe(ObservedNodeBuilder.replica(1));
+        observe(ObservedNodeBuilder.replica(1).silent());
+        observe();
+        observe(ObservedNodeBuilder.replica(1).silent());
+
+        assertThat(observe(ObservedNodeBuilder.replica(1).inProcess(2))).isEmpty();
+        assertThat(observe(ObservedNodeBuilder.replica(1).inProcess(3)))
+                .containsExactly("NodeRestarted cache-1: cache-1 has restarted");
+    }
+
+    @Test
+    void a_replaced_pod_that_did_not_stop_cleanly_is_reported() {
+        observe(ObservedNodeBuilder.replica(1));
+        observe(ObservedNodeBuilder.replica(1).silent());
+        assertThat(observe()).isEmpty();
+
+        assertThat(observe(ObservedNodeBuilder.replica(1).inProcess(2).notIntact()))
+                .containsExactly("NodeRestarted cache-1: cache-1 has restarted, and may have lost writes");
     }
 
     @Test
@@ -239,12 +258,7 @@ final class ObservedChangesTest {
 
     private List<String> observe(ViewFixture scene) {
         List<String> events = format(ObservedChanges.ofNodes(lastSeen, scene.view()));
-        for (ObservedNode node : scene.view().observed().nodes()) {
-            node.status()
-                    .known()
-                    .ifPresent(
-                            status -> lastSeen.put(node.name(), new ObservedChanges.LastSeen(status, node.deleting())));
-        }
+        lastSeen = ObservedChanges.remember(lastSeen, scene.view());
         return events;
     }
 
