@@ -19,6 +19,7 @@ from ..replies import END_REQUEST, exchange, read_all
 
 CLIENT_TIMEOUT_SECONDS = 0.5
 PAGES = 24
+FIRST_FLIGHT_BYTES = 14_000  # TCP's initial congestion window
 SLOW_READ_BYTES, SLOW_READ_PAUSE_SECONDS = 50_000, 0.05
 # Wide enough for a busy machine. Throttled writes take a second per megabyte.
 MAX_SLOWDOWN, SLOWDOWN_SLACK_SECONDS = 4, 10
@@ -71,6 +72,28 @@ def many_writers(clients: int, size: int, rounds: int) -> Work:
         target.record("aborted snapshots", aborts() - earlier_aborts)
 
     return Work(f"{clients:,} clients each send {rounds} x SET of {size:,} bytes during BGSAVE", run)
+
+
+def overlapping_writers(clients: int, size: int) -> Work:
+    """As on a network with latency, every request begins to arrive before the first one is complete."""
+
+    def run(target: Target) -> None:
+        value = noise(size)
+        requests = [
+            (ballast.connect(target), frame(["SET", number % PAGES, value, "EX", ballast.TTL_SECONDS]))
+            for number in range(clients)
+        ]
+        for writer, request in requests:
+            writer.socket.sendall(request[:FIRST_FLIGHT_BYTES])
+        target.connect().call("PING")
+        with ThreadPoolExecutor(clients) as pool:
+            target.record("SET", set(pool.map(finish, *zip(*requests, strict=True))))
+
+    def finish(writer: Client, request: bytes) -> object:
+        writer.socket.sendall(request[FIRST_FLIGHT_BYTES:])
+        return writer.read()
+
+    return Work(f"{clients:,} clients send SET of {size:,} bytes in two parts", run)
 
 
 def half_closed(clients: int) -> Work:

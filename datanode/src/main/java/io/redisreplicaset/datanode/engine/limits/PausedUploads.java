@@ -16,7 +16,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Clients whose request waits unparsed, on disk or in the socket, because receiving it would take its memory. This
-/// applies to a large argument, and to all but short writes once the heap holds many that wait.
+/// applies to a large argument, and to all but short writes once the heap holds many that wait or are incomplete.
 public final class PausedUploads {
     /// Shorter input may always wait on the heap.
     public static final int MIN_BYTES = 2048;
@@ -94,6 +94,12 @@ public final class PausedUploads {
         return uploads.containsKey(client) || pausesWhile(client, () -> isCrowdedFor(bytes));
     }
 
+    /// Pauses the client while the rest of its write arrives, if the heap has no space for more incomplete requests.
+    /// Redis waits for that too, so no other write overtakes this one.
+    public boolean pausesIncomplete(Client client, BooleanSupplier isArriving) {
+        return pausesInputWhile(client, () -> isArriving.getAsBoolean() && isHeapAboveSpare());
+    }
+
     /// Like [#isCrowded], but also counts the heap that requests have taken in this event-loop iteration.
     public boolean measuresCrowded() {
         long heapBytes = clients.queryBufferBudget().takenBytes();
@@ -106,7 +112,7 @@ public final class PausedUploads {
 
     /// Whether waiting input should stay off the heap.
     public boolean isCrowded() {
-        return isCrowdedFor(SharedBytes.MIN_BYTES);
+        return isCrowdedFor(SharedBytes.MIN_BYTES) || isHeapAboveSpare();
     }
 
     /// How much input may wait on the heap behind one client's held request.
@@ -115,17 +121,31 @@ public final class PausedUploads {
     }
 
     private boolean isCrowdedFor(long bytes) {
-        long heapBytes = clients.queryBufferBudget().takenBytes();
+        return isHeapFull() && (throttle.wouldHold(bytes) || (isHeapAboveSpare() && clients.waitForStream()));
+    }
+
+    private boolean isHeapAboveSpare() {
+        return isHeapFull() && use.spareBytes() < clients.queryBufferBudget().takenBytes();
+    }
+
+    private boolean isHeapFull() {
         // With one threshold, moving a client's input to disk would end its own pause.
-        isHeapFull = heapBytes > (isHeapFull ? MAX_HEAP_BYTES / 2 : MAX_HEAP_BYTES);
-        return isHeapFull && (throttle.wouldHold(bytes) || (use.spareBytes() < heapBytes && clients.waitForStream()));
+        isHeapFull = clients.queryBufferBudget().takenBytes() > (isHeapFull ? MAX_HEAP_BYTES / 2 : MAX_HEAP_BYTES);
+        return isHeapFull;
     }
 
     private boolean pausesWhile(Client client, BooleanSupplier mustWait) {
+        boolean waits = pausesInputWhile(client, mustWait);
+        if (waits) {
+            clients.beginsToWait(client);
+        }
+        return waits;
+    }
+
+    private boolean pausesInputWhile(Client client, BooleanSupplier mustWait) {
         boolean waits = client.isOrdinary() && mustWait.getAsBoolean();
         if (waits) {
             uploads.put(client, mustWait);
-            clients.beginsToWait(client);
             client.connection().readMore(false, StopReason.NO_MEMORY);
         }
         return waits;

@@ -59,6 +59,9 @@ final class ClientInput implements PausedUploads.Backlog {
 
     private boolean isPaused;
 
+    /// How much must still be received before a write that was paused while incomplete is parsed again.
+    private long awaitedBytes;
+
     /// Whether new input goes to `ahead`. [#poll] is called for as long as this is true, or a close may be hidden.
     private boolean isBackedUp;
 
@@ -78,7 +81,7 @@ final class ClientInput implements PausedUploads.Backlog {
                 new RequestParser(SharedBytes.Source.of(sessions.reservations()::allocateArgument, this::pausesUpload));
         this.pending = new QueryBuffer(budget, mainLoop.queryBufferPool(), parser, this::mayBuffer);
         this.ahead = new ReadAhead(uploads::spill, budget, this::mayBuffer);
-        this.runner = new RequestRunner(sessions, mainLoop, parser, session::isClosing);
+        this.runner = new RequestRunner(sessions, mainLoop, parser, session::isClosing, this::awaitsRest);
     }
 
     /// Runs or buffers the bytes of one socket read.
@@ -86,6 +89,7 @@ final class ClientInput implements PausedUploads.Backlog {
     /// @return whether no request has run
     boolean receive(Client client, ByteBuf bytes) {
         closeWatch.received(bytes.readableBytes());
+        awaitedBytes -= bytes.readableBytes();
         if (isBackedUp) {
             drainCreditBytes -= bytes.readableBytes();
             ahead.addLast(bytes, mainLoop.scratch());
@@ -159,9 +163,21 @@ final class ClientInput implements PausedUploads.Backlog {
         return client != null && uploads.pauses(client, length, runner.storageOfArgument(client));
     }
 
+    private boolean awaitsRest(Client client, long missingBytes) {
+        awaitedBytes = missingBytes - ahead.inputBytes();
+        boolean waits = uploads.pausesIncomplete(client, () -> readsRest() && !session.hasReadClose());
+        awaitedBytes = waits ? awaitedBytes : 0;
+        return waits;
+    }
+
+    private boolean readsRest() {
+        return awaitedBytes > 0 && ahead.takesMore(LATE_READ_AHEAD_BYTES);
+    }
+
     void setPaused(Client client, boolean value) {
         isPaused = value;
         if (!isPaused) {
+            awaitedBytes = 0;
             runPending(client);
             runAhead(client);
         }
@@ -256,6 +272,9 @@ final class ClientInput implements PausedUploads.Backlog {
     private boolean readsAhead(Client client) {
         if (client.holdReason() == HoldReason.CLOSE_CHECK) {
             return ahead.takesMore(MAX_CHECK_BYTES) || uploads.mayOverdraw(this, CloseWatch.MAX_IN_TRANSIT_BYTES);
+        }
+        if (readsRest()) {
+            return true;
         }
         int earlyBytes = uploads.isCrowded() ? EARLY_READ_AHEAD_BYTES : 0;
         return ahead.takesMore(

@@ -125,6 +125,11 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
         }
     }
 
+    /// Like [#hasInputEnded], but without a system call: false until the close has been read.
+    boolean hasReadClose() {
+        return readSwitch.hasEnded();
+    }
+
     boolean isReadingOn() {
         return readSwitch.isOn();
     }

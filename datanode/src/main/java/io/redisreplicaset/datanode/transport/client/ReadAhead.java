@@ -22,6 +22,7 @@ final class ReadAhead {
     private final QueryBufferBudget budget;
     private final QueryBuffer.Sender sender;
     private long countedBytes;
+    private long inputBytes;
     private int heapBytes;
 
     ReadAhead(Spill disk, QueryBufferBudget budget, QueryBuffer.Sender sender) {
@@ -36,6 +37,11 @@ final class ReadAhead {
 
     long bytes() {
         return countedBytes;
+    }
+
+    /// The exact length of the input, unlike [#bytes].
+    long inputBytes() {
+        return inputBytes;
     }
 
     boolean takesMore(long maxBytes) {
@@ -93,6 +99,7 @@ final class ReadAhead {
 
     private ByteBuf counted(ByteBuf piece, int sign) {
         countedBytes += (long) sign * Math.max(MIN_PIECE_BYTES, piece.readableBytes());
+        inputBytes += (long) sign * piece.readableBytes();
         int onHeap = sign * heapBytesOf(piece);
         heapBytes += onHeap;
         budget.resized(0, onHeap);

@@ -19,12 +19,18 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Most requests are parsed in a [RequestBatch]. The others go through the connection's [RequestParser].
 final class RequestRunner {
+    interface IncompleteWrites {
+        /// Returns whether the write waits off the heap until `missingBytes` more have been received.
+        boolean pauses(Client client, long missingBytes);
+    }
+
     private final Sessions sessions;
     private final Engine engine;
     private final Settings settings;
     private final MainEventLoop mainLoop;
     private final RequestParser parser;
     private final BooleanSupplier isClosing;
+    private final IncompleteWrites incompleteWrites;
 
     /// The buffer position of the next request.
     private int at;
@@ -32,13 +38,19 @@ final class RequestRunner {
     /// The buffer of the running [RequestParser#parse] call; null outside one.
     private byte @Nullable [] parsing;
 
-    RequestRunner(Sessions sessions, MainEventLoop mainLoop, RequestParser parser, BooleanSupplier isClosing) {
+    RequestRunner(
+            Sessions sessions,
+            MainEventLoop mainLoop,
+            RequestParser parser,
+            BooleanSupplier isClosing,
+            IncompleteWrites incompleteWrites) {
         this.sessions = sessions;
         this.engine = sessions.engine();
         this.settings = sessions.settings();
         this.mainLoop = mainLoop;
         this.parser = parser;
         this.isClosing = isClosing;
+        this.incompleteWrites = incompleteWrites;
     }
 
     /// Runs the requests in `buffer[0, to)`.
@@ -124,7 +136,8 @@ final class RequestRunner {
                 && arguments > 0
                 && !parser.isDiverting()
                 && sessions.mayWrite(isComplete ? parser.request() : Request.of(parser.parsedName(buffer, at)))
-                && sessions.uploads().pausesWrite(client, bytes);
+                && (sessions.uploads().pausesWrite(client, bytes)
+                        || (!isComplete && incompleteWrites.pauses(client, bytes - (to - at))));
     }
 
     /// Returns whether the client's next request may run.
