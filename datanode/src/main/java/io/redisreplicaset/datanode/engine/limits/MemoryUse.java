@@ -241,7 +241,7 @@ public final class MemoryUse {
     }
 
     /// The free memory above the level at which [MemoryPressure] starts to act; negative below that level.
-    long spareBytes() {
+    public long spareBytes() {
         return freeBytes() - budget.lowWaterBytes();
     }
 

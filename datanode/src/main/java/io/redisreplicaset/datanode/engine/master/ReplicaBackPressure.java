@@ -92,7 +92,12 @@ public final class ReplicaBackPressure {
         long timeoutNanos = MILLISECONDS.toNanos(env.settings().getLong(Directives.REPLICASET_QUORUM_MILLIS))
                 + writePath.replyGate().extensionNanos(nowNanos);
         Mastership mastership = writePath.mastership();
-        return new FlowControl.Quorum(commitOffset, mastership.startOffset(), timeoutNanos, mastership.isNew(nowNanos));
+        return new FlowControl.Quorum(
+                commitOffset,
+                mastership.startOffset(),
+                timeoutNanos,
+                mastership.isNew(nowNanos),
+                memoryUse.spareBytes());
     }
 
     boolean isOutputLimitLowered() {

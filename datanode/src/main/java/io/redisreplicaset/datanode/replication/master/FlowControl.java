@@ -10,6 +10,9 @@ public final class FlowControl {
     /// because a single large write can add another 1/2.
     private static final int WINDOW_DIVISOR = 4;
 
+    /// The window never shrinks below this for lack of memory, so that writes still overlap their round trips.
+    private static final long MIN_WINDOW_BYTES = 1 << 20;
+
     /// Stands for "no limit". Unlike `Long.MAX_VALUE`, it can be added to a replication offset without overflow.
     private static final long MAX_LIMIT_BYTES = 1L << 50;
 
@@ -52,7 +55,9 @@ public final class FlowControl {
     /// @param startOffset the offset at which it was promoted, from which it counts until the first acks arrive
     /// @param timeoutNanos how long writes wait at the limit without any commit, before they are refused
     /// @param isNewMaster whether its replicas may still be connecting, in which case no write is refused
-    public record Quorum(long commitOffset, long startOffset, long timeoutNanos, boolean isNewMaster) {}
+    /// @param spareBytes the memory that further uncommitted writes may take; negative in a shortage
+    public record Quorum(
+            long commitOffset, long startOffset, long timeoutNanos, boolean isNewMaster, long spareBytes) {}
 
     /// The limits until the next update. An offset of `Long.MAX_VALUE` is no limit.
     ///
@@ -93,7 +98,8 @@ public final class FlowControl {
         boolean refusesWrites = false;
         if (quorum != null) {
             long base = Math.max(quorum.commitOffset(), quorum.startOffset());
-            long windowBytes = upstream.softBytes() / WINDOW_DIVISOR;
+            long affordableBytes = Math.max(MIN_WINDOW_BYTES, upstream.streamOffset() - base + quorum.spareBytes());
+            long windowBytes = Math.min(upstream.softBytes() / WINDOW_DIVISOR, affordableBytes);
             limit = Math.min(limit, window.update(upstream.streamOffset(), base, windowBytes, nowNanos));
             refusesWrites = window.stuckNanos(nowNanos) > quorum.timeoutNanos() && !quorum.isNewMaster();
         }

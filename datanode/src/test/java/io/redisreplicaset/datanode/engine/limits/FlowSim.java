@@ -163,7 +163,9 @@ final class FlowSim {
                         disk.isStalled(),
                         disk.isSpilling()),
                 attached,
-                scenario.isQuorum() ? new FlowControl.Quorum(commitOffset, 0, QUORUM_TIMEOUT_NANOS, false) : null,
+                scenario.isQuorum()
+                        ? new FlowControl.Quorum(commitOffset, 0, QUORUM_TIMEOUT_NANOS, false, Integer.MAX_VALUE)
+                        : null,
                 now);
         backPressure.limit(decision.limitOffset(), decision.refusesWrites());
         backPressure.limitLarge(decision.largeLimitOffset());
