@@ -95,7 +95,7 @@ public final class PausedUploads {
     }
 
     /// Pauses the client while the rest of its write arrives, if the heap has no space for more incomplete requests.
-    /// Redis waits for that too, so no other write overtakes this one.
+    /// Other writes run meanwhile. They would on Redis too, so the paused write does not count as overtaken.
     public boolean pausesIncomplete(Client client, BooleanSupplier isArriving) {
         return pausesInputWhile(client, () -> isArriving.getAsBoolean() && isHeapAboveSpare());
     }
