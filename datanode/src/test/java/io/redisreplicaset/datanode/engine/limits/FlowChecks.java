@@ -212,8 +212,9 @@ final class FlowChecks {
 
     private void buffersStayBounded(Step step) {
         long uncommittedBytes = step.streamOffset() - step.commitOffset();
+        long allowedBytes = Math.min(scenario.hardBytes() / 4, scenario.uncommittedBytes());
         require(
-                !scenario.isQuorum() || uncommittedBytes <= scenario.hardBytes() / 4 + largestWriteBytes + MIB,
+                !scenario.isQuorum() || uncommittedBytes <= allowedBytes + largestWriteBytes + MIB,
                 "too many writes are uncommitted");
         FlowSnapshot snapshot = step.snapshot();
         require(

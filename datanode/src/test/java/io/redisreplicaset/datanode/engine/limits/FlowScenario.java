@@ -16,6 +16,7 @@ import java.util.SplittableRandom;
 /// @param eventNanos when the event begins
 /// @param eventLengthNanos how long it lasts, if it ends
 /// @param largeBytes the size of a large write or a script's writes
+/// @param uncommittedBytes the memory that writes may take while they await a quorum
 record FlowScenario(
         Event event,
         Start start,
@@ -33,7 +34,8 @@ record FlowScenario(
         long diskRate,
         long eventNanos,
         long eventLengthNanos,
-        long largeBytes) {
+        long largeBytes,
+        long uncommittedBytes) {
     static final long MIB = 1 << 20;
     static final long MILLISECOND = 1_000_000;
     static final long SECOND = 1_000_000_000;
@@ -112,7 +114,8 @@ record FlowScenario(
                 event == Event.PAUSE
                         ? between(random, SECOND / 2, 3 * SECOND)
                         : between(random, 5 * SECOND, 80 * SECOND),
-                between(random, hardBytes / 8, hardBytes / 2));
+                between(random, hardBytes / 8, hardBytes / 2),
+                between(random, 2 * MIB + bytesIn(2 * FlowSim.STEP_NANOS, writeRate), hardBytes));
     }
 
     @SafeVarargs

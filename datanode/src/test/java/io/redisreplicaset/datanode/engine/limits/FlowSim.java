@@ -163,9 +163,7 @@ final class FlowSim {
                         disk.isStalled(),
                         disk.isSpilling()),
                 attached,
-                scenario.isQuorum()
-                        ? new FlowControl.Quorum(commitOffset, 0, QUORUM_TIMEOUT_NANOS, false, Integer.MAX_VALUE)
-                        : null,
+                scenario.isQuorum() ? quorum() : null,
                 now);
         backPressure.limit(decision.limitOffset(), decision.refusesWrites());
         backPressure.limitLarge(decision.largeLimitOffset());
@@ -173,6 +171,11 @@ final class FlowSim {
         if (snapshot != null) {
             snapshot.advance(stream.offset(), replica == null ? 0 : replica.memoryBytes(), now);
         }
+    }
+
+    private FlowControl.Quorum quorum() {
+        long spareBytes = scenario.uncommittedBytes() - (stream.offset() - commitOffset);
+        return new FlowControl.Quorum(commitOffset, 0, QUORUM_TIMEOUT_NANOS, false, spareBytes);
     }
 
     private void write() {
