@@ -82,9 +82,11 @@ public final class CatchUpThrottle {
         long spareBeforeWrites = at.capacityBytes() - Math.min(lastLagBytes, at.lagBytes());
         lastLagBytes = at.lagBytes();
         hasCaughtUp |= !at.isSyncing() && at.lagBytes() <= CAUGHT_UP_BYTES;
-        if (at.lagBytes() <= CAUGHT_UP_BYTES || (credit != null && credit.isOver(at, nowNanos))) {
+        if (at.lagBytes() <= CAUGHT_UP_BYTES) {
             credit = null;
             catchUpNanos = 0;
+        } else if (credit != null && credit.isOver(at, nowNanos)) {
+            credit = null;
         }
         boolean failsToGain = failsToGain(at, nowNanos);
         if (credit == null) {
@@ -134,7 +136,7 @@ public final class CatchUpThrottle {
         return hasCaughtUp;
     }
 
-    /// How long writes have been held to half the speed of the replica's stream.
+    /// How long writes have been held to half the speed of the replica's stream since it last caught up.
     public long catchUpNanos() {
         return catchUpNanos;
     }
