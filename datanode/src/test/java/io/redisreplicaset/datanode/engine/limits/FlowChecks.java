@@ -114,11 +114,25 @@ final class FlowChecks {
     }
 
     void afterWrites(Step step) {
+        if (hasScriptExhaustedSnapshot(step)) {
+            waitingSinceNanos = Math.max(waitingSinceNanos, now);
+            startWindow(waitingSinceNanos);
+        }
         writesDoNotStop(step);
         writesGetMoreThanATrickle(step);
         writesAreNotSlowedWithoutNeed(step);
         buffersStayBounded(step);
         aMemberCatchesUp();
+    }
+
+    /// A snapshot outranks writes, and frees no memory before it ends. After a script has taken all of it, any further
+    /// write would be at the snapshot's expense.
+    private boolean hasScriptExhaustedSnapshot(Step step) {
+        FlowSnapshot snapshot = step.snapshot();
+        return scenario.event() == Event.SCRIPT
+                && snapshot != null
+                && !snapshot.isStalled()
+                && snapshot.spareBytes(step.streamOffset()) < -FlowSnapshot.RESERVE_BYTES;
     }
 
     private void writesDoNotStop(Step step) {
@@ -132,7 +146,16 @@ final class FlowChecks {
             windowNanos += FlowSim.STEP_NANOS;
         }
         long spillNanos = Math.min(spillWaitNanos, nanosFor(scenario.hardBytes(), scenario.diskRate()));
-        require(now - waitingSinceNanos <= MAX_WAIT_NANOS + spillNanos + stopNanosOfEvent(), "writes have stopped");
+        require(now - waitingSinceNanos <= maxWaitNanos() + spillNanos + stopNanosOfEvent(), "writes have stopped");
+    }
+
+    /// At the lowest rate that a long full sync may leave, one small write takes longer than [#MAX_WAIT_NANOS].
+    private long maxWaitNanos() {
+        return Math.max(MAX_WAIT_NANOS, isOnline ? 0 : nanosFor(FlowSim.SMALL_WRITE_BYTES, minRateInSync()));
+    }
+
+    private long minRateInSync() {
+        return scenario.hardBytes() * SECOND / scenario.syncNanos() / 100;
     }
 
     private long stopNanosOfEvent() {
@@ -166,7 +189,7 @@ final class FlowChecks {
             startWindow(now);
         } else if (now - windowNanos >= WINDOW_NANOS) {
             long streamBytes = bytesIn(WINDOW_NANOS, Math.min(scenario.writeRate(), scenario.linkRate())) / 8;
-            long syncBytes = scenario.hardBytes() * WINDOW_NANOS / scenario.syncNanos() / 100;
+            long syncBytes = bytesIn(WINDOW_NANOS, minRateInSync());
             require(windowBytes >= Math.min(streamBytes, syncBytes), "writes get only a trickle");
             startWindow(now);
         }

@@ -27,8 +27,8 @@ final class FlowSim {
     static final long QUORUM_TIMEOUT_NANOS = 5 * SECOND;
     static final long FAST_RATE = 2000 * MIB;
     static final long TRICKLE_RATE = 50_000;
+    static final long SMALL_WRITE_BYTES = 300;
 
-    private static final long SMALL_WRITE_BYTES = 300;
     private static final long BURST_NANOS = 250 * MILLISECOND;
 
     private final FlowScenario scenario;
