@@ -74,26 +74,32 @@ def many_writers(clients: int, size: int, rounds: int) -> Work:
     return Work(f"{clients:,} clients each send {rounds} x SET of {size:,} bytes during BGSAVE", run)
 
 
-def overlapping_writers(clients: int, size: int) -> Work:
-    """As on a network with latency, every request begins to arrive before the first one is complete."""
+def overlapping_writers(clients: int, size: int, fields: int = 0) -> Work:
+    """As on a network with latency, every request begins to arrive before the first one is complete.
+
+    With `fields`, each is an HSET. Only its last argument reveals its length, so all but the last byte overlap.
+    """
+    command = "HSET" if fields else "SET"
+    cuts = (0, FIRST_FLIGHT_BYTES, -1) if fields else (0, FIRST_FLIGHT_BYTES)
 
     def run(target: Target) -> None:
-        value = noise(size)
-        requests = [
-            (ballast.connect(target), frame(["SET", number % PAGES, value, "EX", ballast.TTL_SECONDS]))
-            for number in range(clients)
-        ]
-        for writer, request in requests:
-            writer.socket.sendall(request[:FIRST_FLIGHT_BYTES])
-        target.connect().call("PING")
+        value = noise(size // max(1, fields))
+        pairs = [word for field in range(fields) for word in (str(field).encode(), value)]
+        words = pairs or [value, b"EX", str(ballast.TTL_SECONDS).encode()]
+        keys = [f"page:{number % PAGES}" for number in range(clients)]
+        requests = [(ballast.connect(target), frame([command, key, *words])) for key in keys]
+        for start, end in itertools.pairwise(cuts):
+            for writer, request in requests:
+                writer.socket.sendall(request[start:end])
+            target.connect().call("PING")
         with ThreadPoolExecutor(clients) as pool:
-            target.record("SET", set(pool.map(finish, *zip(*requests, strict=True))))
+            target.record(command, set(pool.map(finish, *zip(*requests, strict=True))))
 
     def finish(writer: Client, request: bytes) -> object:
-        writer.socket.sendall(request[FIRST_FLIGHT_BYTES:])
+        writer.socket.sendall(request[cuts[-1] :])
         return writer.read()
 
-    return Work(f"{clients:,} clients send SET of {size:,} bytes in two parts", run)
+    return Work(f"{clients:,} clients send {command} of {size:,} bytes in {len(cuts)} parts", run)
 
 
 def half_closed(clients: int) -> Work:

@@ -38,6 +38,13 @@ public final class PausedUploads {
         boolean poll();
     }
 
+    /// @param awaitsClient whether the client causes the wait, which then counts as its idle time
+    private record Pause(BooleanSupplier mustWait, boolean awaitsClient) {
+        boolean lasts() {
+            return mustWait.getAsBoolean();
+        }
+    }
+
     private final MemoryUse use;
     private final MemoryPressure pressure;
     private final WriteThrottle throttle;
@@ -45,8 +52,8 @@ public final class PausedUploads {
     private final ClientRegistry clients;
     private final Clock clock;
 
-    /// The paused clients in arrival order, each with the condition under which it keeps waiting.
-    private final Map<Client, BooleanSupplier> uploads = new LinkedHashMap<>();
+    /// The paused clients in arrival order.
+    private final Map<Client, Pause> uploads = new LinkedHashMap<>();
 
     private final Set<Backlog> backlogs = new LinkedHashSet<>();
     private @Nullable Backlog overdrawn;
@@ -96,8 +103,14 @@ public final class PausedUploads {
 
     /// Pauses the client while the rest of its write arrives, if the heap has no space for more incomplete requests.
     /// Other writes run meanwhile. They would on Redis too, so the paused write does not count as overtaken.
+    /// The pause outlasts the shortage, because moving the write to disk could otherwise end it at once.
     public boolean pausesIncomplete(Client client, BooleanSupplier isArriving) {
-        return pausesInputWhile(client, () -> isArriving.getAsBoolean() && isHeapAboveSpare());
+        return isHeapAboveSpare() && pausesInput(client, new Pause(isArriving, true));
+    }
+
+    /// Records that a paused client is neither idle nor stalled.
+    public void markActive(Client client) {
+        client.interacted(clock.unixMillis());
     }
 
     /// Like [#isCrowded], but also counts the heap that requests have taken in this event-loop iteration.
@@ -135,17 +148,17 @@ public final class PausedUploads {
     }
 
     private boolean pausesWhile(Client client, BooleanSupplier mustWait) {
-        boolean waits = pausesInputWhile(client, mustWait);
+        boolean waits = pausesInput(client, new Pause(mustWait, false));
         if (waits) {
             clients.beginsToWait(client);
         }
         return waits;
     }
 
-    private boolean pausesInputWhile(Client client, BooleanSupplier mustWait) {
-        boolean waits = client.isOrdinary() && mustWait.getAsBoolean();
+    private boolean pausesInput(Client client, Pause pause) {
+        boolean waits = client.isOrdinary() && pause.lasts();
         if (waits) {
-            uploads.put(client, mustWait);
+            uploads.put(client, pause);
             client.connection().readMore(false, StopReason.NO_MEMORY);
         }
         return waits;
@@ -184,7 +197,7 @@ public final class PausedUploads {
     public boolean isDue() {
         return !backlogs.isEmpty()
                 && (backlogs.stream().anyMatch(Backlog::isDue)
-                        || !uploads.values().stream().allMatch(BooleanSupplier::getAsBoolean));
+                        || !uploads.values().stream().allMatch(Pause::lasts));
     }
 
     /// Runs the input that need not wait any longer. Each client takes its memory before the next one is checked.
@@ -201,11 +214,13 @@ public final class PausedUploads {
         new LinkedHashMap<>(uploads).forEach(this::resumeIfDue);
     }
 
-    private void resumeIfDue(Client client, BooleanSupplier mustWait) {
-        client.interacted(clock.unixMillis()); // it is neither idle nor stalled
+    private void resumeIfDue(Client client, Pause pause) {
+        if (!pause.awaitsClient()) {
+            markActive(client);
+        }
         if (client.isClosing() || clients.find(client.id()) == null) {
             uploads.remove(client);
-        } else if (!mustWait.getAsBoolean()) {
+        } else if (!pause.lasts()) {
             uploads.remove(client);
             resuming = client;
             client.connection().readMore(true, StopReason.NO_MEMORY);

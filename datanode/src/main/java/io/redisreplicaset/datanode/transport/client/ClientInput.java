@@ -22,9 +22,10 @@ import org.jspecify.annotations.Nullable;
 /// ```
 ///   socket --> ReadAhead (disk) --> QueryBuffer (heap) --> RequestRunner
 /// ```
-/// The [ReadAhead] is used only while flow control delays the client. Input that stayed in the socket instead would
-/// hide the client's close, and take kernel memory. If the [CloseWatch] still cannot rule out a close when an overtaken
-/// write is due, that write waits while more is read: see [HoldReason#CLOSE_CHECK].
+/// The [ReadAhead] is used while flow control delays the client, and for an incomplete write if memory is short. Input
+/// that stayed in the socket instead would hide the client's close, and take kernel memory. If the [CloseWatch] still
+/// cannot rule out a close when an overtaken write is due, that write waits while more is read: see
+/// [HoldReason#CLOSE_CHECK].
 final class ClientInput implements PausedUploads.Backlog {
     /// How far a client is read ahead once it has waited for [#LONG_WAIT_NANOS].
     private static final int LATE_READ_AHEAD_BYTES = 8 << 20;
@@ -59,8 +60,8 @@ final class ClientInput implements PausedUploads.Backlog {
 
     private boolean isPaused;
 
-    /// How much must still be received before a write that was paused while incomplete is parsed again.
-    private long awaitedBytes;
+    /// Follows the write that is paused because it is incomplete, if there is one.
+    private @Nullable RequestScanner incompleteWrite;
 
     /// Whether new input goes to `ahead`. [#poll] is called for as long as this is true, or a close may be hidden.
     private boolean isBackedUp;
@@ -89,7 +90,10 @@ final class ClientInput implements PausedUploads.Backlog {
     /// @return whether no request has run
     boolean receive(Client client, ByteBuf bytes) {
         closeWatch.received(bytes.readableBytes());
-        awaitedBytes -= bytes.readableBytes();
+        if (incompleteWrite != null) {
+            incompleteWrite.scan(bytes);
+            uploads.markActive(client);
+        }
         if (isBackedUp) {
             drainCreditBytes -= bytes.readableBytes();
             ahead.addLast(bytes, mainLoop.scratch());
@@ -163,21 +167,28 @@ final class ClientInput implements PausedUploads.Backlog {
         return client != null && uploads.pauses(client, length, runner.storageOfArgument(client));
     }
 
-    private boolean awaitsRest(Client client, long missingBytes) {
-        awaitedBytes = missingBytes - ahead.inputBytes();
+    private boolean awaitsRest(Client client, ByteBuf start) {
+        // With the bound of `readsRest`, parsing the first piece of a write that has reached it would pause it again.
+        if (!ahead.takesMore(LATE_READ_AHEAD_BYTES / 2)) {
+            return false;
+        }
+        RequestScanner scanner = new RequestScanner();
+        scanner.scan(start);
+        ahead.scanWith(scanner);
+        incompleteWrite = scanner;
         boolean waits = uploads.pausesIncomplete(client, () -> readsRest() && !session.hasReadClose());
-        awaitedBytes = waits ? awaitedBytes : 0;
+        incompleteWrite = waits ? scanner : null;
         return waits;
     }
 
     private boolean readsRest() {
-        return awaitedBytes > 0 && ahead.takesMore(LATE_READ_AHEAD_BYTES);
+        return incompleteWrite != null && incompleteWrite.awaitsMore() && ahead.takesMore(LATE_READ_AHEAD_BYTES);
     }
 
     void setPaused(Client client, boolean value) {
         isPaused = value;
         if (!isPaused) {
-            awaitedBytes = 0;
+            incompleteWrite = null;
             runPending(client);
             runAhead(client);
         }

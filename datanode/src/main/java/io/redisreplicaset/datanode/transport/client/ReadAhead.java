@@ -9,6 +9,7 @@ import io.redisreplicaset.datanode.command.client.QueryBufferBudget;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
 
 /// A waiting client's unparsed input, which follows its [QueryBuffer]. It is on disk, except for what the disk
@@ -22,7 +23,6 @@ final class ReadAhead {
     private final QueryBufferBudget budget;
     private final QueryBuffer.Sender sender;
     private long countedBytes;
-    private long inputBytes;
     private int heapBytes;
 
     ReadAhead(Spill disk, QueryBufferBudget budget, QueryBuffer.Sender sender) {
@@ -39,9 +39,10 @@ final class ReadAhead {
         return countedBytes;
     }
 
-    /// The exact length of the input, unlike [#bytes].
-    long inputBytes() {
-        return inputBytes;
+    void scanWith(RequestScanner scanner) {
+        for (Iterator<ByteBuf> rest = pieces.iterator(); scanner.awaitsMore() && rest.hasNext(); ) {
+            scanner.scan(rest.next());
+        }
     }
 
     boolean takesMore(long maxBytes) {
@@ -99,7 +100,6 @@ final class ReadAhead {
 
     private ByteBuf counted(ByteBuf piece, int sign) {
         countedBytes += (long) sign * Math.max(MIN_PIECE_BYTES, piece.readableBytes());
-        inputBytes += (long) sign * piece.readableBytes();
         int onHeap = sign * heapBytesOf(piece);
         heapBytes += onHeap;
         budget.resized(0, onHeap);

@@ -1,5 +1,7 @@
 package io.redisreplicaset.datanode.transport.client;
 
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
@@ -20,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 /// Most requests are parsed in a [RequestBatch]. The others go through the connection's [RequestParser].
 final class RequestRunner {
     interface IncompleteWrites {
-        /// Returns whether the write waits off the heap until `missingBytes` more have been received.
-        boolean pauses(Client client, long missingBytes);
+        /// Returns whether the write that begins with `start` waits off the heap for its rest.
+        boolean pauses(Client client, ByteBuf start);
     }
 
     private final Sessions sessions;
@@ -137,7 +139,8 @@ final class RequestRunner {
                 && !parser.isDiverting()
                 && sessions.mayWrite(isComplete ? parser.request() : Request.of(parser.parsedName(buffer, at)))
                 && (sessions.uploads().pausesWrite(client, bytes)
-                        || (!isComplete && incompleteWrites.pauses(client, bytes - (to - at))));
+                        || (!isComplete
+                                && incompleteWrites.pauses(client, Unpooled.wrappedBuffer(buffer, at, to - at))));
     }
 
     /// Returns whether the client's next request may run.
