@@ -85,6 +85,7 @@ public final class MemoryPressure {
     private boolean hasClosedClients;
     private long nextMeasureNanos;
     private long nextDefragNanos;
+    private long fragmentedBeforePass;
     private long nextForcedNanos;
 
     public MemoryPressure(MemoryUse use, Keyspace keyspace, WriteThrottle throttle, Clock clock) {
@@ -138,7 +139,7 @@ public final class MemoryPressure {
             use.process().expireSocketBytes();
             return;
         }
-        keyspace.beginCompaction(true);
+        beginDefragIfUseful();
         if (isFreeingForWrite()) {
             return;
         }
@@ -150,6 +151,14 @@ public final class MemoryPressure {
             nextMeasureNanos = nowNanos + RETRY_NANOS;
         } else if (use.freeBytes() < use.budget().marginBytes()) {
             nextMeasureNanos = nowNanos + TOLERATING_NANOS;
+        }
+    }
+
+    /// Writes wait during a pass, so they would starve if one that can free nothing were repeated at once.
+    private void beginDefragIfUseful() {
+        if (!keyspace.isCompacting() && !memory.hasSnapshot() && use.fragmentedBytes() != fragmentedBeforePass) {
+            fragmentedBeforePass = use.fragmentedBytes();
+            keyspace.beginCompaction(true);
         }
     }
 
