@@ -38,7 +38,7 @@ CASES = (
     Case("abandoned-long-pipeline", waiting.abandoned_writes(1_500_000, writes=20), fills=("cache",)),
     Case("many-writers", waiting.many_writers(600, 100_000, 1), fills=("cache",)),
     Case("overlapping-writers", waiting.overlapping_writers(750, 100_000), fills=("cache",)),
-    Case("overlapping-hashes", waiting.overlapping_writers(750, 100_000, fields=100), fills=("cache",)),
+    Case("overlapping-hashes", waiting.overlapping_writers(500, 100_000, fields=100), fills=("cache",)),
     Case("half-close", waiting.half_closed(20), ("quorum", "aof")),
     Case("slow-sync-reader", waiting.slow_sync_reader(150), BOTH, ("empty",), {"repl-backlog-disk-size": "64mb"}),
 )
