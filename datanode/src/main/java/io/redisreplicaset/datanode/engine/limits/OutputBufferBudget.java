@@ -60,10 +60,18 @@ public final class OutputBufferBudget {
     /// @return false if the caller must try [#store], and then [#reserveOrClose]
     public boolean reserveBuffer(Client receiver, int bytes) {
         long unread = receiver.connection().pendingBytes();
-        return unread + receiver.heldBytes() + bytes < FREE_BYTES
+        long owed = unread + receiver.heldBytes();
+        return owed + bytes < FREE_BYTES
                 || (unread < MAX_BUFFERED_BYTES
-                        && reservations.reserveBuffer(
-                                ReplyGate.costOf(bytes), use.budget().outputFloorBytes()));
+                        && reservations.reserveBuffer(ReplyGate.costOf(bytes), floorBytes(owed, bytes)));
+    }
+
+    /// Output that piles up takes only spare memory. It can arrive within one command, and must leave enough for what
+    /// is measured only later, such as the JIT compiler and the sockets that will send it.
+    private long floorBytes(long owedBytes, int bytes) {
+        return owedBytes >= FREE_BYTES && bytes >= Chunks.MIN_OFF_HEAP_BYTES
+                ? use.budget().lowWaterBytes()
+                : use.budget().outputFloorBytes();
     }
 
     /// Copies output into a chunk; null if there is no space. A monitor gets none, so that no writer waits for the disk
@@ -78,7 +86,7 @@ public final class OutputBufferBudget {
     public boolean reserveOrClose(Client receiver, int bytes) {
         boolean fits = reservations.reserveBuffer(ReplyGate.costOf(bytes), 0) || !receiver.isOrdinary();
         if (!fits) {
-            report.closed(receiver, receiver.connection().pendingBytes() + bytes);
+            report.closed(receiver, receiver.connection().pendingBytes() + receiver.heldBytes() + bytes);
             gate.drop(receiver);
         }
         return fits;

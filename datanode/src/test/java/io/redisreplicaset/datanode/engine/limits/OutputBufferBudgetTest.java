@@ -90,6 +90,16 @@ final class OutputBufferBudgetTest {
     }
 
     @Test
+    void output_that_piles_up_leaves_the_reserve_to_new_replies() {
+        OutputBufferBudget budget = node.sessions.outputBudget();
+        node.leaveFree(MemoryBudget.ofStore(100 * MB).lowWaterBytes());
+        other.connection.pendingBytes = 14_000;
+
+        assertThat(budget.reserveBuffer(other.client(), 14_000)).isFalse();
+        assertThat(budget.reserveBuffer(client.client(), 14_000)).isTrue();
+    }
+
+    @Test
     void a_client_is_closed_and_counted_only_if_neither_memory_nor_disk_holds_its_output() {
         OutputBufferBudget budget = node.sessions.outputBudget();
         CountingMemory disk = new CountingMemory();
