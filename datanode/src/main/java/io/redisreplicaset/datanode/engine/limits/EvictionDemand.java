@@ -71,7 +71,7 @@ public final class EvictionDemand {
                 keyspace.memory().endExpendableSnapshot();
             }
             ranOutOfKeys |= isExhausted;
-            boolean holds = space > 0 || (!isFree(freeBytes) && defragments(freeBytes));
+            boolean holds = space > 0 || (!isSpare(freeBytes) && defragments(freeBytes));
             if (holds) {
                 // The demand lasts through the pass, or other writes would fill the space again.
                 demand(demandedBytes);
@@ -133,7 +133,7 @@ public final class EvictionDemand {
             return 0;
         }
         long needed = Math.max(bytes, spaceThatFrees(freeBytes, bytes));
-        boolean holds = use.isOverLimitWith(needed) && !(isBelowCeilingWith(bytes) && isFree(freeBytes));
+        boolean holds = use.isOverLimitWith(needed) && !(isBelowCeilingWith(bytes) && isSpare(freeBytes));
         return holds ? needed + SLACK_BYTES : 0;
     }
 
@@ -163,8 +163,9 @@ public final class EvictionDemand {
                 <= Math.min(use.budget().ceilingBytes(), use.readableBytes());
     }
 
-    private boolean isFree(long bytes) {
-        return bytes == 0 || use.freeBytes() >= bytes + marginBytes();
+    /// The margin alone would admit the write too, but the next growth of the JVM would then close its client.
+    private boolean isSpare(long bytes) {
+        return bytes == 0 || use.spareBytes() >= bytes;
     }
 
     private long marginBytes() {

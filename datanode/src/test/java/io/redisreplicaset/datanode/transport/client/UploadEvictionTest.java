@@ -69,6 +69,20 @@ final class UploadEvictionTest extends SessionsShortOfMemory {
         assertThat(node.scheduler.maySleepNanos()).isPositive();
     }
 
+    @Test
+    void a_full_cache_evicts_keys_before_an_upload_that_would_leave_little_more_than_the_margin() {
+        MemoryUse use = fillCache("allkeys-lru", 4000);
+        node.leaveFree(use.freeBytes() - use.spareBytes() + 2 * MIB);
+        String keys = other.send("DBSIZE");
+
+        SocketPeer writer = connect().sendPages(3 * MIB, 1);
+        writer.unsent.writerIndex(MIB);
+        run(100);
+
+        assertThat(other.send("DBSIZE")).isNotEqualTo(keys);
+        assertThat(memory.detachedBytes()).isGreaterThanOrEqualTo(3 * MIB);
+    }
+
     private MemoryUse fillCache(String policy, int valueBytes) {
         finish();
         other.send("CONFIG SET maxmemory-policy " + policy);
