@@ -73,6 +73,11 @@ public final class RequestParser {
         return offHeap.receive(bytes, from, to);
     }
 
+    /// Whether bytes of the current request have bypassed the caller's buffer, so that it cannot be parsed again.
+    public boolean hasDiverted() {
+        return !offHeap.arguments().isEmpty();
+    }
+
     /// Memory allocated for the off-heap arguments of the current request.
     public long offHeapBytes() {
         return offHeap.allocatedBytes();

@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.transport.client;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.redisreplicaset.datanode.buffer.BufferMemory;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
@@ -68,8 +69,7 @@ final class RequestRunner {
             while (shouldContinue && at < to) {
                 boolean isNew = client.isAuthenticated() && parser.parsedBytes() == 0;
                 boolean isBatched = isNew && !isCrowded && batch.parse(buffer, at, to);
-                shouldContinue =
-                        isBatched ? runBatch(client, batch) : parseAndRun(client, buffer, to, isNew && isCrowded);
+                shouldContinue = isBatched ? runBatch(client, batch) : parseAndRun(client, buffer, to, isCrowded);
             }
         } catch (RespProtocolException malformed) {
             engine.protocolError(client, malformed);
@@ -97,10 +97,12 @@ final class RequestRunner {
         return true;
     }
 
-    private boolean parseAndRun(Client client, byte[] buffer, int to, boolean mayPause) {
+    private boolean parseAndRun(Client client, byte[] buffer, int to, boolean isCrowded) {
+        boolean isNew = parser.parsedBytes() == 0;
         parser.limits(settings.getLong(Directives.PROTO_MAX_BULK_BYTES), client.isAuthenticated());
         boolean isComplete = parse(buffer, to);
-        if (mayPause && pausesWrite(client, buffer, to, isComplete)) {
+        boolean mayPause = isNew || (!isComplete && !parser.hasDiverted() && to - at <= BufferMemory.CHUNK_BYTES);
+        if (isCrowded && mayPause && client.isAuthenticated() && pausesWrite(client, buffer, to, isNew, isComplete)) {
             parser.reset();
             return false;
         }
@@ -131,14 +133,14 @@ final class RequestRunner {
     }
 
     /// Whether the request at [#at] must wait unparsed.
-    private boolean pausesWrite(Client client, byte[] buffer, int to, boolean isComplete) {
+    private boolean pausesWrite(Client client, byte[] buffer, int to, boolean isNew, boolean isComplete) {
         long bytes = isComplete ? parser.consumed() : to - at + parser.bytesMissing(to - at);
         int arguments = isComplete ? parser.request().count() : parser.parsedArguments();
         return bytes >= PausedUploads.MIN_BYTES
                 && arguments > 0
                 && !parser.isDiverting()
                 && sessions.mayWrite(isComplete ? parser.request() : Request.of(parser.parsedName(buffer, at)))
-                && (sessions.uploads().pausesWrite(client, bytes)
+                && ((isNew && sessions.uploads().pausesWrite(client, bytes))
                         || (!isComplete
                                 && incompleteWrites.pauses(client, Unpooled.wrappedBuffer(buffer, at, to - at))));
     }

@@ -90,13 +90,26 @@ final class IncompleteWriteTest extends SessionsShortOfMemory {
     }
 
     @Test
+    void writes_that_began_before_a_shortage_leave_the_heap() {
+        memory.endSnapshot();
+        node.leaveFree(12 * MIB);
+        byte[] request = largeHashWrite();
+        List<SocketPeer> writers = Stream.generate(this::connect).limit(100).toList();
+
+        sendInParts(writers, Arrays.copyOf(request, request.length - 1), FIRST_FLIGHT_BYTES);
+        assertThat(node.sessions.clients().queryBufferBudget().takenBytes()).isLessThan(5 * MIB);
+        sendInParts(writers, new byte[] {'\n'}, 1);
+        run();
+
+        assertThat(writers).extracting(SocketPeer::received).containsOnly(":100\r\n", ":0\r\n");
+    }
+
+    @Test
     void writes_with_many_arguments_arrive_outside_the_heap() {
         beginWrites(100_000);
         node.leaveFree(12 * MIB);
         long heapBytes = node.sessions.clients().queryBufferBudget().takenBytes();
-        List<String> words = new ArrayList<>(List.of("HSET", "hash"));
-        IntStream.range(0, 100).forEach(field -> words.addAll(List.of("f" + field, "x".repeat(1000))));
-        byte[] request = request(words.toArray(String[]::new));
+        byte[] request = largeHashWrite();
         List<SocketPeer> writers = Stream.generate(this::connect).limit(100).toList();
 
         sendInParts(writers, Arrays.copyOf(request, request.length - 1), FIRST_FLIGHT_BYTES);
@@ -148,6 +161,12 @@ final class IncompleteWriteTest extends SessionsShortOfMemory {
 
             assertThat(writer.received()).isEqualTo(expected.toString());
         }
+    }
+
+    private static byte[] largeHashWrite() {
+        List<String> words = new ArrayList<>(List.of("HSET", "hash"));
+        IntStream.range(0, 100).forEach(field -> words.addAll(List.of("f" + field, "x".repeat(1000))));
+        return request(words.toArray(String[]::new));
     }
 
     private static byte[] request(String... words) {
