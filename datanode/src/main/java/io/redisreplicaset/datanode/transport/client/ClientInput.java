@@ -63,6 +63,9 @@ final class ClientInput implements PausedUploads.Backlog {
     /// Follows the write that is paused because it is incomplete, if there is one.
     private @Nullable RequestScanner incompleteWrite;
 
+    /// Whether that write has resumed, and not run yet. It then moves to the heap whole, before the next client's does.
+    private boolean finishesWrite;
+
     /// Whether new input goes to `ahead`. [#poll] is called for as long as this is true, or a close may be hidden.
     private boolean isBackedUp;
 
@@ -139,6 +142,7 @@ final class ClientInput implements PausedUploads.Backlog {
 
     private int run(Client client, byte[] buffer, int to) {
         int used = runner.run(client, buffer, to);
+        finishesWrite &= used == 0;
         session.endOfBurst(client);
         if (isBackedUp && used > 0) {
             waitingSinceNanos = mainLoop.nanos();
@@ -168,8 +172,7 @@ final class ClientInput implements PausedUploads.Backlog {
     }
 
     private boolean awaitsRest(Client client, ByteBuf start) {
-        // With the bound of `readsRest`, parsing the first piece of a write that has reached it would pause it again.
-        if (!ahead.takesMore(LATE_READ_AHEAD_BYTES / 2)) {
+        if (finishesWrite) {
             return false;
         }
         RequestScanner scanner = new RequestScanner();
@@ -188,6 +191,7 @@ final class ClientInput implements PausedUploads.Backlog {
     void setPaused(Client client, boolean value) {
         isPaused = value;
         if (!isPaused) {
+            finishesWrite |= incompleteWrite != null;
             incompleteWrite = null;
             runPending(client);
             runAhead(client);
@@ -326,7 +330,7 @@ final class ClientInput implements PausedUploads.Backlog {
     }
 
     private void runAhead(Client client) {
-        for (int i = 0; i < MAX_PIECES_PER_ITERATION && !ahead.isEmpty() && isDue(); i++) {
+        for (int i = 0; (i < MAX_PIECES_PER_ITERATION || finishesWrite) && !ahead.isEmpty() && isDue(); i++) {
             ByteBuf piece = ahead.removeFirst();
             // If the disk refuses input, only freed heap earns credit.
             drainCreditBytes += (ahead.heapBytes() == 0 ? piece.readableBytes() : ReadAhead.heapBytesOf(piece)) / 2;

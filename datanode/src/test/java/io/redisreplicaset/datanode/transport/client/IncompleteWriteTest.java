@@ -105,6 +105,19 @@ final class IncompleteWriteTest extends SessionsShortOfMemory {
     }
 
     @Test
+    void writes_that_are_completed_together_return_to_the_heap_one_at_a_time() {
+        beginWrites(100_000);
+        node.leaveFree(12 * MIB);
+        List<SocketPeer> writers = Stream.generate(this::connect).limit(40).toList();
+
+        sendInParts(writers, request("SET", "k", "x".repeat(600_000)), FIRST_FLIGHT_BYTES);
+
+        assertThat(writers).allMatch(writer -> writer.session.inputBytes() < FIRST_FLIGHT_BYTES);
+        run(200);
+        assertThat(writers).extracting(SocketPeer::received).containsOnly("+OK\r\n");
+    }
+
+    @Test
     void writes_with_many_arguments_arrive_outside_the_heap() {
         beginWrites(100_000);
         node.leaveFree(12 * MIB);
