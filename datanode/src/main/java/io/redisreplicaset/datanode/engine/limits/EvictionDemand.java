@@ -71,7 +71,8 @@ public final class EvictionDemand {
                 keyspace.memory().endExpendableSnapshot();
             }
             ranOutOfKeys |= isExhausted;
-            boolean holds = space > 0 || (!isSpare(freeBytes) && defragments(freeBytes));
+            boolean isEnough = demandedBytes > 0 ? isSpare(freeBytes) : isFree(freeBytes);
+            boolean holds = space > 0 || (!isEnough && defragments(freeBytes));
             if (holds) {
                 // The demand lasts through the pass, or other writes would fill the space again.
                 demand(demandedBytes);
@@ -163,7 +164,11 @@ public final class EvictionDemand {
                 <= Math.min(use.budget().ceilingBytes(), use.readableBytes());
     }
 
-    /// The margin alone would admit the write too, but the next growth of the JVM would then close its client.
+    private boolean isFree(long bytes) {
+        return bytes == 0 || use.freeBytes() >= bytes + marginBytes();
+    }
+
+    /// Whether `bytes` also leave the reserve. Without it, the next growth of the JVM could close the writer.
     private boolean isSpare(long bytes) {
         return bytes == 0 || use.spareBytes() >= bytes;
     }

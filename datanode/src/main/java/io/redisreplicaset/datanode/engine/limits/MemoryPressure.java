@@ -85,7 +85,10 @@ public final class MemoryPressure {
     private boolean hasClosedClients;
     private long nextMeasureNanos;
     private long nextDefragNanos;
-    private long fragmentedBeforePass;
+    private long nextPassNanos;
+
+    /// The store's size when [#beginDefrag] began a pass; `Long.MAX_VALUE` once that pass has been judged.
+    private long takenBeforePass = Long.MAX_VALUE;
     private long nextForcedNanos;
 
     public MemoryPressure(MemoryUse use, Keyspace keyspace, WriteThrottle throttle, Clock clock) {
@@ -98,6 +101,7 @@ public final class MemoryPressure {
 
         this.nextMeasureNanos = clock.nanos();
         this.nextDefragNanos = clock.nanos();
+        this.nextPassNanos = clock.nanos();
         this.sockets = new SocketBudget(use, this::reset, clock.nanos());
     }
 
@@ -139,7 +143,7 @@ public final class MemoryPressure {
             use.process().expireSocketBytes();
             return;
         }
-        beginDefragIfUseful();
+        beginDefrag(nowNanos);
         if (isFreeingForWrite()) {
             return;
         }
@@ -155,10 +159,16 @@ public final class MemoryPressure {
     }
 
     /// Writes wait during a pass, so they would starve if one that can free nothing were repeated at once.
-    private void beginDefragIfUseful() {
-        if (!keyspace.isCompacting() && !memory.hasSnapshot() && use.fragmentedBytes() != fragmentedBeforePass) {
-            fragmentedBeforePass = use.fragmentedBytes();
+    private void beginDefrag(long nowNanos) {
+        if (keyspace.isCompacting() || nowNanos - nextPassNanos < 0) {
+            return;
+        }
+        if (memory.takenBytes() >= takenBeforePass) {
+            takenBeforePass = Long.MAX_VALUE;
+            nextPassNanos = nowNanos + RETRY_NANOS;
+        } else {
             keyspace.beginCompaction(true);
+            takenBeforePass = keyspace.isCompacting() ? memory.takenBytes() : Long.MAX_VALUE;
         }
     }
 
