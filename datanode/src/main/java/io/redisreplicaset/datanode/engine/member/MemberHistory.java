@@ -72,8 +72,13 @@ final class MemberHistory implements SetMembership, SourcePorts.Member {
     }
 
     @Override
+    public boolean isPausedForSwitchover() {
+        return hasMasterRole() && side().isPaused();
+    }
+
+    @Override
     public boolean insertIntoStream(Runnable append) {
-        if (!hasMasterRole() || side().isPaused()) {
+        if (!hasMasterRole() || isPausedForSwitchover()) {
             return false;
         }
         // Replicas count the bytes after a `following` marker as the source's. So the relay is suspended, and a

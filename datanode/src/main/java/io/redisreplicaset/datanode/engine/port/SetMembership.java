@@ -16,6 +16,12 @@ public interface SetMembership {
     /// replica set only the current master may. A demoted master that did so would diverge from the new one.
     boolean producesStream();
 
+    /// Whether a switchover has paused writes. The offset must then stand still: if this master has one byte more than
+    /// its successor when they vote, it wins the election again.
+    default boolean isPausedForSwitchover() {
+        return false;
+    }
+
     /// Lets a master add its own entries to the stream, even while it relays a source. Call between requests.
     ///
     /// @return false, without running `append`, on any other node and during the pause of a switchover

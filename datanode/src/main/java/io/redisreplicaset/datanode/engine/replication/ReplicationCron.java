@@ -64,7 +64,7 @@ final class ReplicationCron {
 
     /// Sends one GETACK for all acks requested in this event-loop iteration.
     void askForAcks() {
-        if (acksAreWanted) {
+        if (acksAreWanted && !membership.isPausedForSwitchover()) {
             acksAreWanted = false;
             if (replication.producesStream() && stream.hasBacklog()) {
                 stream.append(GETACK, 0, GETACK.length);
@@ -75,7 +75,7 @@ final class ReplicationCron {
     /// On the top-level master, appends a periodic PING, so that all direct and chained replicas know it is alive.
     void ping(long nowNanos) {
         long period = env.settings().getLong(Directives.REPL_PING_PERIOD_SECONDS) * NANOS_PER_SECOND;
-        if (nowNanos - lastPingNanos < period) {
+        if (nowNanos - lastPingNanos < period || membership.isPausedForSwitchover()) {
             return;
         }
         lastPingNanos = nowNanos;

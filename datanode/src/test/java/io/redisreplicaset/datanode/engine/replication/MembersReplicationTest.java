@@ -43,6 +43,42 @@ final class MembersReplicationTest {
     }
 
     @Test
+    void a_ping_that_is_due_during_a_switchover_waits_for_the_end_of_the_pause() {
+        long pausedOffset = pauseMasterOfOneReplica();
+
+        for (int seconds = 0; seconds < 12; seconds++) {
+            master.advance(1000);
+        }
+        assertThat(master.offset()).isEqualTo(pausedOffset);
+
+        master.coordinatorCommand("PAUSE set-1 0");
+        master.advance(1000);
+        assertThat(master.offset()).isEqualTo(pausedOffset + "*1\r\n$4\r\nPING\r\n".length());
+    }
+
+    @Test
+    void wait_asks_for_acks_only_after_the_pause_of_a_switchover() {
+        long pausedOffset = pauseMasterOfOneReplica();
+
+        master.client().send("WAIT 2 0");
+        master.advance(100);
+        assertThat(master.offset()).isEqualTo(pausedOffset);
+
+        master.coordinatorCommand("PAUSE set-1 0");
+        master.advance(100);
+        assertThat(master.offset()).isGreaterThan(pausedOffset);
+    }
+
+    private long pauseMasterOfOneReplica() {
+        master.promote(1, second.status("nodeId"));
+        follow(second, master);
+        links.carryAll();
+        master.coordinatorCommand("PAUSE set-1 30000");
+        assertThat(master.status("paused")).isEqualTo("1");
+        return master.offset();
+    }
+
+    @Test
     void a_script_on_a_replica_is_killed_if_it_blocks_replication() {
         master.promote(1, second.status("nodeId"));
         follow(second, master);
