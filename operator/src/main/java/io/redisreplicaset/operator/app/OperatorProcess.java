@@ -27,6 +27,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -53,6 +54,8 @@ final class OperatorProcess implements AutoCloseable {
     private final LeaderElector leadership;
     private final Operator operator;
     private final HealthServer health;
+    private final WatchHealth watches = new WatchHealth();
+    private final MonotonicClock clock = new MonotonicClock();
     private volatile @Nullable PageServer page;
 
     /// @param client closed when this object is closed
@@ -162,9 +165,8 @@ final class OperatorProcess implements AutoCloseable {
             return apiServer.obstacle().or(() -> Optional.of("starting"));
         }
         var unhealthy = operator.getRuntimeInfo().unhealthyEventSources().getOrDefault(SetReconciler.NAME, Map.of());
-        return unhealthy.isEmpty()
-                ? Optional.empty()
-                : Optional.of("not watching: " + String.join(", ", unhealthy.keySet()));
+        List<String> failing = watches.failing(unhealthy.keySet(), clock.instant());
+        return failing.isEmpty() ? Optional.empty() : Optional.of("not watching: " + String.join(", ", failing));
     }
 
     @Override

@@ -106,6 +106,26 @@ final class ApiOutageIT {
     }
 
     @Test
+    void the_operator_is_ready_while_a_watch_reconnects_but_not_if_it_stays_down() throws IOException {
+        KubernetesClient client = SERVER.client();
+        CommittedCrd.apply(client, CommittedCrd.read());
+        var settings = new OperatorSettings(Set.of("default"), "node:1", "operator:1", false, "lease", "default", 0);
+        try (ApiServerProxy path = new ApiServerProxy(client.getConfiguration());
+                OperatorProcess operator = new OperatorProcess(settings, path.client(), "operator")) {
+            operator.start();
+
+            path.cut();
+            await("a watch tries to reconnect").atMost(TIMEOUT).until(path::hasRefusedInformer);
+
+            assertThat(OperatorHttp.get(operator, "/readyz")).isEqualTo("ok\n");
+            await().atMost(TIMEOUT)
+                    .until(() -> OperatorHttp.get(operator, "/readyz"), body -> body.startsWith("not watching: "));
+            path.heal();
+            await().atMost(TIMEOUT).until(() -> OperatorHttp.get(operator, "/readyz"), "ok\n"::equals);
+        }
+    }
+
+    @Test
     void the_operator_recovers_from_api_server_outages_at_startup_and_while_it_is_leader() throws IOException {
         KubernetesClient client = SERVER.client();
         var settings = new OperatorSettings(Set.of("waiting"), "node:1", "operator:1", true, "lease", "waiting", 0);

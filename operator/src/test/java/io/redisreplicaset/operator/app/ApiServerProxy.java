@@ -37,6 +37,7 @@ final class ApiServerProxy implements Interceptor, AutoCloseable {
     private volatile boolean isSilent;
     private volatile boolean hasExpired;
     private volatile boolean isCut;
+    private volatile boolean hasRefusedInformer;
 
     ApiServerProxy(Config real) throws IOException {
         this.real = real;
@@ -84,6 +85,11 @@ final class ApiServerProxy implements Interceptor, AutoCloseable {
         return refusedSetRequests.get();
     }
 
+    /// Whether the client has tried to list or watch the sets while the path was cut.
+    boolean hasRefusedInformer() {
+        return hasRefusedInformer;
+    }
+
     int watchRequests() {
         return watches.get();
     }
@@ -109,6 +115,9 @@ final class ApiServerProxy implements Interceptor, AutoCloseable {
         }
         if (isCut && request.uri().getPath().contains("/redisreplicasets/")) {
             refusedSetRequests.incrementAndGet();
+        }
+        if (isCut && request.uri().getPath().endsWith("/redisreplicasets")) {
+            hasRefusedInformer = true;
         }
         if (hasExpired && request.uri().getPath().endsWith("/redisreplicasets")) {
             String uri = request.uri().toString();
