@@ -97,7 +97,10 @@ def overlapping_writers(clients: int, size: int, fields: int = 0) -> Work:
 
     def finish(writer: Client, request: bytes) -> object:
         writer.socket.sendall(request[cuts[-1] :])
-        return writer.read()
+        reply = writer.read()
+        if isinstance(reply, Refused):
+            raise Failure(f"{command}: -{reply}")
+        return reply
 
     return Work(f"{clients:,} clients send {command} of {size:,} bytes in {len(cuts)} parts", run)
 
