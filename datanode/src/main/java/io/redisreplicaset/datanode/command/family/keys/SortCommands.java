@@ -7,7 +7,6 @@ import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 
 import io.redisreplicaset.datanode.acl.Category;
 import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.HeapBudget;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
 import io.redisreplicaset.datanode.command.spec.CommandGroup;
@@ -22,10 +21,6 @@ import io.redisreplicaset.datanode.value.ElementIterator;
 import io.redisreplicaset.datanode.value.ListValue;
 import io.redisreplicaset.datanode.value.SetValue;
 import io.redisreplicaset.datanode.value.SortedSetValue;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,19 +29,6 @@ import org.jspecify.annotations.Nullable;
 
 /// SORT and SORT_RO: sort a list, set or sorted set, optionally looking up other keys with BY and GET.
 final class SortCommands {
-    /// The heap of one [Sorted], and of the references to it during and after the sort.
-    private static final int SORTED_BYTES = 40;
-
-    /// An element and its sort key: a score, or text with ALPHA.
-    @SuppressWarnings("ArrayRecordComponent") // the array fields are safe, because equals() is never called
-    private record Sorted(byte[] element, double score, byte @Nullable [] text) {}
-
-    private static final Comparator<Sorted> BY_SCORE =
-            Comparator.comparingDouble(Sorted::score).thenComparing(Sorted::element, Arrays::compareUnsigned);
-
-    private static final Comparator<Sorted> BY_TEXT =
-            Comparator.comparing(Sorted::text, Comparator.nullsFirst(Arrays::compareUnsigned));
-
     private SortCommands() {}
 
     static void register(CommandTable table) {
@@ -132,57 +114,39 @@ final class SortCommands {
             // or in a script, replicas must get the same result, so the set is sorted anyway.
             default ->
                 (options.targetAt() == 0 && !in.isFromScript()
-                                ? all(in, value).elements
+                                ? all(in, value).unsorted()
                                 : sorted(in, options, value, true, null))
                         .subList((int) from, (int) end);
         };
     }
 
     private static List<byte[]> inOrder(Invocation in, ListValue list, boolean descends, long from, long end) {
-        Gathered gathered = new Gathered(in);
+        SortElements elements = new SortElements(in, end - from);
         long size = list.size();
         list.forEach(descends ? size - end : from, descends ? size - from : end, (_, element) -> {
-            gathered.add(element);
+            elements.add(element);
             return true;
         });
-        if (descends) {
-            Collections.reverse(gathered.elements);
-        }
-        return gathered.elements;
+        return descends ? elements.unsorted().reversed() : elements.unsorted();
     }
 
     private static List<byte[]> inOrder(Invocation in, SortedSetValue set, boolean descends, long from, long end) {
-        Gathered gathered = new Gathered(in);
+        SortElements elements = new SortElements(in, end - from);
         if (descends) {
-            set.forEachBackwards(set.size() - from, set.size() - end, (member, _) -> gathered.add(member));
+            set.forEachBackwards(set.size() - from, set.size() - end, (member, _) -> elements.add(member));
         } else {
-            set.forEach(from, end, (member, _) -> gathered.add(member));
+            set.forEach(from, end, (member, _) -> elements.add(member));
         }
-        return gathered.elements;
+        return elements.unsorted();
     }
 
-    private static Gathered all(Invocation in, CollectionValue value) {
-        Gathered gathered = new Gathered(in);
+    private static SortElements all(Invocation in, CollectionValue value) {
+        SortElements elements = new SortElements(in, value.size());
         ElementIterator iterator = value.elements();
         while (iterator.next()) {
-            gathered.add(iterator.element());
+            elements.add(iterator.element());
         }
-        return gathered;
-    }
-
-    /// Collects elements on the heap.
-    private static final class Gathered {
-        final List<byte[]> elements = new ArrayList<>();
-        final HeapBudget budget;
-
-        Gathered(Invocation in) {
-            budget = new HeapBudget(in);
-        }
-
-        void add(byte[] element) {
-            budget.take(element);
-            elements.add(element);
-        }
+        return elements;
     }
 
     private static List<byte[]> sorted(
@@ -191,32 +155,34 @@ final class SortCommands {
             CollectionValue value,
             boolean isAlphabetic,
             @Nullable SortPattern weight) {
-        Gathered gathered = all(in, value);
-        gathered.budget.take((long) SORTED_BYTES * gathered.elements.size());
-        List<Sorted> all = new ArrayList<>(gathered.elements.size());
-        boolean areNumbers = true;
-        for (byte[] element : gathered.elements) {
-            byte[] text = weight == null ? element : weight.lookUp(in, element);
-            if (weight != null && text != null) {
-                gathered.budget.take(text);
-            }
-            // A missing weight counts as 0.
-            double score = isAlphabetic || text == null ? 0 : score(text);
-            areNumbers &= !Double.isNaN(score);
-            all.add(new Sorted(element, score, isAlphabetic ? text : null));
+        SortElements elements = all(in, value);
+        if (!isAlphabetic) {
+            return byScore(in, elements, weight, options.descends());
         }
-        if (!areNumbers) {
+        if (weight == null) {
+            return elements.byElement(options.descends());
+        }
+        // A set's iteration order differs between replicas.
+        boolean breaksTies = value instanceof SetValue && options.targetAt() != 0;
+        return elements.byText(element -> weight.lookUp(in, element), breaksTies, options.descends());
+    }
+
+    /// Like Redis, looks up every weight before it reports one that is no number.
+    private static List<byte[]> byScore(
+            Invocation in, SortElements elements, @Nullable SortPattern weight, boolean descends) {
+        boolean[] areNumbers = {true};
+        List<byte[]> sorted = elements.byScore(
+                element -> {
+                    byte[] text = weight == null ? element : weight.lookUp(in, element);
+                    double score = text == null ? 0 : score(text); // a missing weight counts as 0
+                    areNumbers[0] &= !Double.isNaN(score);
+                    return score;
+                },
+                descends);
+        if (!areNumbers[0]) {
             throw new ErrorReply("ERR One or more scores can't be converted into double");
         }
-        Comparator<Sorted> order = isAlphabetic ? BY_TEXT : BY_SCORE;
-        if (isAlphabetic && value instanceof SetValue && options.targetAt() != 0) {
-            // Break ties by member, because a set's iteration order differs between replicas.
-            order = order.thenComparing(Sorted::element, Arrays::compareUnsigned);
-        }
-        all.sort(options.descends() ? order.reversed() : order);
-        List<byte[]> elements = new ArrayList<>(all.size());
-        all.forEach(one -> elements.add(one.element));
-        return elements;
+        return sorted;
     }
 
     /// Parses a number like C's `strtod`: skips leading whitespace, stops at a NUL, and treats empty text as 0.

@@ -1,0 +1,46 @@
+package io.redisreplicaset.datanode.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class SortMemoryTest {
+    private static final int MARGIN_BYTES = 5 << 20;
+    private static final int ELEMENTS = 100_000;
+    private static final int BATCH = 1000;
+
+    private final EngineUnderTest node = new EngineUnderTest();
+    private final ClientUnderTest client = node.client();
+
+    @BeforeEach
+    void storeDescendingNumbers() {
+        for (int first = 0; first < ELEMENTS; first += BATCH) {
+            client.send(IntStream.range(first, first + BATCH)
+                    .mapToObj(i -> Integer.toString(10_000_000 + i))
+                    .collect(Collectors.joining(" ", "LPUSH l ", "")));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SORT l", "SORT l ALPHA", "SORT l BY missing*", "SORT l BY nosort DESC"})
+    void sort_needs_under_60_bytes_for_a_short_element(String command) {
+        node.leaveFree(MARGIN_BYTES + 60L * ELEMENTS);
+
+        assertThat(client.send(command + " STORE sorted")).isEqualTo(":" + ELEMENTS);
+
+        assertThat(client.send("LINDEX sorted 0")).isEqualTo("\"10000000\"");
+        assertThat(client.send("LINDEX sorted -1")).isEqualTo("\"10099999\"");
+    }
+
+    @Test
+    void sort_is_refused_if_its_elements_do_not_fit() {
+        node.leaveFree(10L * ELEMENTS);
+
+        assertThat(client.send("SORT_RO l LIMIT 0 1")).startsWith("-OOM there is no memory");
+    }
+}
