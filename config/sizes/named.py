@@ -27,7 +27,7 @@ CASES = (
     Case("mget", reads.whole(Data("string", 10, 5 * MIB))),
     Case("lpop", writes.command(QUEUE, "LPOP", KEY, 35_000), BOTH),
     Case("spop", writes.spop(Data("set", 900_000, 36), 200_000), ("aof",)),
-    Case("sort", writes.command(Data("list", 500_000, NUMBER_BYTES), "SORT", KEY, "LIMIT", 0, 10)),
+    Case("sort", writes.command(Data("list", 1_400_000, NUMBER_BYTES), "SORT", KEY, "LIMIT", 0, 10)),
     Case("hset-20mib", writes.request(Data("hash", 1, 20 * MIB)), MODES),
     Case("set-20mib", writes.request(Data("string", 1, 20 * MIB)), ("aof",)),
     Case("set-30mib", writes.request(Data("string", 1, 30 * MIB)), MODES),

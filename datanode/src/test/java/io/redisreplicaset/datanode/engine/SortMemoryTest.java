@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,13 +29,27 @@ final class SortMemoryTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"SORT l", "SORT l ALPHA", "SORT l BY missing*", "SORT l BY nosort DESC"})
-    void sort_needs_under_60_bytes_for_a_short_element(String command) {
-        node.leaveFree(MARGIN_BYTES + 60L * ELEMENTS);
+    void sort_needs_under_35_bytes_for_a_short_element(String command) {
+        node.leaveFree(MARGIN_BYTES + 35L * ELEMENTS);
 
         assertThat(client.send(command + " STORE sorted")).isEqualTo(":" + ELEMENTS);
 
         assertThat(client.send("LINDEX sorted 0")).isEqualTo("\"10000000\"");
         assertThat(client.send("LINDEX sorted -1")).isEqualTo("\"10099999\"");
+    }
+
+    @Test
+    void elements_of_any_length_are_sorted_whole() {
+        List<String> elements = IntStream.range(0, 600)
+                .mapToObj(i -> Character.toString('a' + i % 26).repeat(i % 100 == 0 ? 65_535 + i / 100 : i))
+                .toList();
+        elements.forEach(element -> client.send("RPUSH mixed " + element));
+
+        assertThat(client.send("SORT mixed ALPHA STORE sorted")).isEqualTo(":600");
+
+        assertThat(IntStream.range(0, 600).mapToObj(i -> client.send("LINDEX sorted " + i)))
+                .containsExactlyElementsOf(
+                        elements.stream().sorted().map(each -> '"' + each + '"').toList());
     }
 
     @Test

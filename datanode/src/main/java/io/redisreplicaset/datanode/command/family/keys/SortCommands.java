@@ -157,7 +157,8 @@ final class SortCommands {
             @Nullable SortPattern weight) {
         SortElements elements = all(in, value);
         if (!isAlphabetic) {
-            return byScore(in, elements, weight, options.descends());
+            return elements.byScore(
+                    element -> score(weight == null ? element : weight.lookUp(in, element)), options.descends());
         }
         if (weight == null) {
             return elements.byElement(options.descends());
@@ -167,26 +168,12 @@ final class SortCommands {
         return elements.byText(element -> weight.lookUp(in, element), breaksTies, options.descends());
     }
 
-    /// Like Redis, looks up every weight before it reports one that is no number.
-    private static List<byte[]> byScore(
-            Invocation in, SortElements elements, @Nullable SortPattern weight, boolean descends) {
-        boolean[] areNumbers = {true};
-        List<byte[]> sorted = elements.byScore(
-                element -> {
-                    byte[] text = weight == null ? element : weight.lookUp(in, element);
-                    double score = text == null ? 0 : score(text); // a missing weight counts as 0
-                    areNumbers[0] &= !Double.isNaN(score);
-                    return score;
-                },
-                descends);
-        if (!areNumbers[0]) {
-            throw new ErrorReply("ERR One or more scores can't be converted into double");
-        }
-        return sorted;
-    }
-
     /// Parses a number like C's `strtod`: skips leading whitespace, stops at a NUL, and treats empty text as 0.
-    private static double score(byte[] text) {
+    /// A missing weight counts as 0 too.
+    private static double score(byte @Nullable [] text) {
+        if (text == null) {
+            return 0;
+        }
         int end = 0;
         while (end < text.length && text[end] != 0) {
             end++;
