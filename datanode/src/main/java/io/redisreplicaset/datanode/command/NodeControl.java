@@ -14,6 +14,9 @@ public interface NodeControl {
 
     MemoryUsage memory();
 
+    /// MEMORY PURGE: returns garbage and idle buffers to the OS at once, and starts to defragment the data.
+    void purgeMemory();
+
     /// Runs the queued commands of a client's transaction, writing one reply each into the invocation's reply.
     ///
     /// @return false if the transaction has had no effect, and will run again when there is memory for it

@@ -88,6 +88,12 @@ record EngineControl(
     }
 
     @Override
+    public void purgeMemory() {
+        memoryUse.purge();
+        dataset.keyspace().beginCompaction(false);
+    }
+
+    @Override
     public void shutdown(SaveOnExit save, boolean withoutWaiting, boolean force) {
         process.shutdown(save, withoutWaiting, force);
     }

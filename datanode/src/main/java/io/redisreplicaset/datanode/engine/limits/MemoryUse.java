@@ -84,6 +84,11 @@ public final class MemoryUse {
         return process;
     }
 
+    /// Returns garbage and idle buffers to the OS, unless that was just done.
+    public void purge() {
+        process.shrink(false);
+    }
+
     public void spill(Spill disk) {
         spill = disk;
     }

@@ -68,6 +68,20 @@ final class MemoryPressureTest {
         memory.free(piece);
     }
 
+    @Test
+    void memory_purge_collects_garbage_although_memory_is_plentiful() {
+        garbageBytes = 10 * MIB;
+        node.advanceTime(1);
+        assertThat(garbageBytes).isPositive();
+
+        assertThat(writer.send("MEMORY PURGE")).isEqualTo("+OK");
+
+        assertThat(garbageBytes).isZero();
+        assertThat(forcedCollections)
+                .as("a flood of MEMORY PURGE must not force one GC each")
+                .isZero();
+    }
+
     @ParameterizedTest
     @CsvSource({"55, 0", "65, 1", "75, 2", "85, 3", "95, 4"})
     void memory_pressure_forces_a_gc_before_dropping_clients_snapshots_and_replicas_only_as_needed(

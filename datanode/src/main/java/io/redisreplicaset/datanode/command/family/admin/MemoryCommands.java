@@ -46,7 +46,7 @@ final class MemoryCommands {
                         in -> in.reply()
                                 .verbatim("txt", allocator(in.node().control().memory())))
                 .sub(
-                        named("purge", 2, "4.0.0", "Starts defragmentation, which returns free memory to the OS.")
+                        named("purge", 2, "4.0.0", "Returns free memory to the OS, and starts defragmentation.")
                                 .help("")
                                 .hints("request_policy:all_shards", "response_policy:all_succeeded"),
                         MemoryCommands::purge)
@@ -88,9 +88,8 @@ final class MemoryCommands {
         }
     }
 
-    /// MEMORY PURGE: starts incremental defragmentation, which returns the freed memory to the OS.
     private static void purge(Invocation in) {
-        in.node().keyspace().beginCompaction(false);
+        in.node().control().purgeMemory();
         in.reply().ok();
     }
 
