@@ -54,7 +54,7 @@ def require_equal_digests(testbed: Testbed) -> str:
     def are_equal() -> bool:
         for copy in (testbed.primary, testbed.standby, testbed.restored):
             for member in copy.members:
-                with copy.connect(testbed.pods[member]["status"]["podIP"]) as connection:
+                with testbed.connect(copy, member) as connection:
                     digests[member] = connection.call("DEBUG", "DIGEST").decode()
         return len(set(digests.values())) == 1
 

@@ -7,6 +7,7 @@ from contextlib import ExitStack
 from pathlib import Path
 
 from lib.readme import example_set
+from lib.resp import Connection
 from lib.rrs_local import manifest_of
 from lib.waiting import Timeout
 
@@ -90,6 +91,16 @@ class Testbed:
         pods = self.pods
         unready = [name for name in sorted({*pods, ARCHIVER}) if not is_ready(pods.get(name, {}))]
         return [*self.primary.problems(), *self.standby.problems(), *(f"{name} is not ready" for name in unready)]
+
+    def connect(self, copy: SoakedSet, member: str) -> Connection:
+        return copy.connect(self.pods[member]["status"]["podIP"])
+
+    def collect_garbage(self) -> None:
+        """Garbage makes a data node's memory rise by 50 MiB over an hour, which would hide a leak or look like one."""
+        for copy in (self.primary, self.standby):
+            for member in copy.members:
+                with self.connect(copy, member) as connection:
+                    connection.call("MEMORY", "PURGE")
 
     def _create(self, created: SoakedSet, spec: Mapping[str, object]) -> None:
         kubectl("create", "--filename=-", stdin=manifest_of("RedisReplicaSet", created.name, spec))

@@ -93,6 +93,7 @@ class Trial:
                     cause = self._recorder.begin(f"switchover back to {master}")
                     switch_over(each, master, cause)
                     self._await_healed(cause)
+            self._testbed.collect_garbage()
             self._sampler.is_at_rest = True
             time.sleep(max(self._step_seconds * MIN_REST_SHARE, next_step - time.monotonic()))
             self._sampler.is_at_rest = False
