@@ -171,8 +171,8 @@ final class ClientInput implements PausedUploads.Backlog {
         return client != null && uploads.pauses(client, length, runner.storageOfArgument(client));
     }
 
-    private boolean awaitsRest(Client client, ByteBuf start) {
-        if (finishesWrite) {
+    private boolean awaitsRest(Client client, ByteBuf start, boolean isFirst) {
+        if (finishesWrite && isFirst) {
             return false;
         }
         RequestScanner scanner = new RequestScanner();

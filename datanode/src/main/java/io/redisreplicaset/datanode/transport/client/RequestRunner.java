@@ -24,7 +24,9 @@ import org.jspecify.annotations.Nullable;
 final class RequestRunner {
     interface IncompleteWrites {
         /// Returns whether the write that begins with `start` waits off the heap for its rest.
-        boolean pauses(Client client, ByteBuf start);
+        ///
+        /// @param isFirst whether no request of this buffer has run before it
+        boolean pauses(Client client, ByteBuf start, boolean isFirst);
     }
 
     private final Sessions sessions;
@@ -142,7 +144,8 @@ final class RequestRunner {
                 && sessions.mayWrite(isComplete ? parser.request() : Request.of(parser.parsedName(buffer, at)))
                 && ((isNew && sessions.uploads().pausesWrite(client, bytes))
                         || (!isComplete
-                                && incompleteWrites.pauses(client, Unpooled.wrappedBuffer(buffer, at, to - at))));
+                                && incompleteWrites.pauses(
+                                        client, Unpooled.wrappedBuffer(buffer, at, to - at), at == 0)));
     }
 
     /// Returns whether the client's next request may run.

@@ -118,6 +118,23 @@ final class IncompleteWriteTest extends SessionsShortOfMemory {
     }
 
     @Test
+    void a_write_that_begins_behind_a_completed_one_does_not_keep_its_heap() {
+        beginWrites(100_000);
+        node.leaveFree(12 * MIB);
+        long heapBytes = node.sessions.clients().queryBufferBudget().takenBytes();
+        List<SocketPeer> writers = Stream.generate(this::connect).limit(40).toList();
+        byte[] request = request("SET", "k", "x".repeat(600_000));
+        byte[] withNextStart = Arrays.copyOf(request, request.length + 100);
+        System.arraycopy(request, 0, withNextStart, request.length, 100);
+
+        sendInParts(writers, withNextStart, FIRST_FLIGHT_BYTES);
+        run(200);
+
+        assertThat(writers).extracting(SocketPeer::received).containsOnly("+OK\r\n");
+        assertThat(node.sessions.clients().queryBufferBudget().takenBytes()).isLessThan(heapBytes + MIB);
+    }
+
+    @Test
     void writes_with_many_arguments_arrive_outside_the_heap() {
         beginWrites(100_000);
         node.leaveFree(12 * MIB);
