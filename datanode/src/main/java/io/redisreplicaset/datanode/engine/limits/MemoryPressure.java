@@ -78,6 +78,7 @@ public final class MemoryPressure {
     private final WriteThrottle throttle;
 
     private final SocketBudget sockets;
+    private final DefragBackoff defragBackoff;
     private final Clock clock;
     private Clients clients = (_, _, _) -> false;
     private BooleanSupplier dropLaggingReplica = () -> false;
@@ -85,10 +86,6 @@ public final class MemoryPressure {
     private boolean hasClosedClients;
     private long nextMeasureNanos;
     private long nextDefragNanos;
-    private long nextPassNanos;
-
-    /// The store's size when [#beginDefrag] began a pass; `Long.MAX_VALUE` once that pass has been judged.
-    private long takenBeforePass = Long.MAX_VALUE;
     private long nextForcedNanos;
 
     public MemoryPressure(MemoryUse use, Keyspace keyspace, WriteThrottle throttle, Clock clock) {
@@ -101,7 +98,7 @@ public final class MemoryPressure {
 
         this.nextMeasureNanos = clock.nanos();
         this.nextDefragNanos = clock.nanos();
-        this.nextPassNanos = clock.nanos();
+        this.defragBackoff = new DefragBackoff(clock.nanos());
         this.sockets = new SocketBudget(use, this::reset, clock.nanos());
     }
 
@@ -133,6 +130,7 @@ public final class MemoryPressure {
         boolean hasWaited = hasClosedClients;
         hasClosedClients = false;
         sockets.poll(nowNanos);
+        defragBackoff.observe(memory.takenBytes());
         if (isEnough) {
             return;
         }
@@ -158,17 +156,12 @@ public final class MemoryPressure {
         }
     }
 
-    /// Writes wait during a pass, so they would starve if one that can free nothing were repeated at once.
     private void beginDefrag(long nowNanos) {
-        if (keyspace.isCompacting() || nowNanos - nextPassNanos < 0) {
-            return;
-        }
-        if (memory.takenBytes() >= takenBeforePass) {
-            takenBeforePass = Long.MAX_VALUE;
-            nextPassNanos = nowNanos + RETRY_NANOS;
-        } else {
+        if (!keyspace.isCompacting() && defragBackoff.allowsPass(memory.takenBytes(), nowNanos)) {
             keyspace.beginCompaction(true);
-            takenBeforePass = keyspace.isCompacting() ? memory.takenBytes() : Long.MAX_VALUE;
+            if (keyspace.isCompacting()) {
+                defragBackoff.passBegan(memory.takenBytes());
+            }
         }
     }
 
