@@ -29,13 +29,32 @@ final class SortMemoryTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"SORT l", "SORT l ALPHA", "SORT l BY missing*", "SORT l BY nosort DESC"})
-    void sort_needs_under_35_bytes_for_a_short_element(String command) {
-        node.leaveFree(MARGIN_BYTES + 35L * ELEMENTS);
+    void sort_needs_under_30_bytes_for_a_short_element(String command) {
+        node.leaveFree(MARGIN_BYTES + 30L * ELEMENTS);
 
         assertThat(client.send(command + " STORE sorted")).isEqualTo(":" + ELEMENTS);
 
         assertThat(client.send("LINDEX sorted 0")).isEqualTo("\"10000000\"");
         assertThat(client.send("LINDEX sorted -1")).isEqualTo("\"10099999\"");
+    }
+
+    @Test
+    void sort_with_a_small_limit_needs_under_22_bytes_for_a_short_element() {
+        node.leaveFree(MARGIN_BYTES + 22L * ELEMENTS);
+
+        assertThat(client.send("SORT l LIMIT 5 1")).contains("10000005");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "DESC", "ALPHA", "BY missing* ALPHA", "BY missing* ALPHA DESC"})
+    void limit_returns_a_range_of_the_whole_result(String order) {
+        IntStream.range(0, 1000).forEach(i -> client.send("RPUSH shuffled " + i * 617 % 700));
+        client.send(("SORT shuffled STORE whole " + order).strip());
+
+        for (int count : new int[] {1, 7, 333, 600, 997}) {
+            assertThat(client.send(("SORT shuffled LIMIT 3 " + count + " " + order).strip()))
+                    .isEqualTo(client.send("LRANGE whole 3 " + (count + 2)));
+        }
     }
 
     @Test

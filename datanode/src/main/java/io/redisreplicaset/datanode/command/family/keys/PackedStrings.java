@@ -1,42 +1,41 @@
 package io.redisreplicaset.datanode.command.family.keys;
 
 import io.redisreplicaset.datanode.command.HeapBudget;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/// Byte strings on the heap, in the order in which they were added. Short ones share blocks, because an array of its
-/// own would take several times a short string's size.
+/// Byte strings on the heap, in the order in which they were added. Consecutive short ones share a block, because an
+/// array of its own would take several times a short string's size.
 final class PackedStrings {
-    /// A longer string is not copied, and counts as a block of its own.
-    private static final int MAX_SHARED_BYTES = 255;
+    private static final int STRINGS_PER_BLOCK = 256;
 
-    /// Shared blocks double in size up to this, so that a few strings take little memory.
-    private static final int MAX_BLOCK_BYTES = 32 * 1024;
+    /// With this limit, an offset within a block fits a `char`.
+    private static final int MAX_PACKED_BYTES = Character.MAX_VALUE / STRINGS_PER_BLOCK;
 
-    /// An array's header, its padding and the reference to it.
-    private static final int BLOCK_OVERHEAD_BYTES = 32;
+    /// The size of a reference in a heap below 32 GiB.
+    private static final int REFERENCE_BYTES = 4;
 
-    /// The length field of a string that is a whole block.
-    private static final char WHOLE_BLOCK = Character.MAX_VALUE;
+    /// An array's header and padding.
+    private static final int ARRAY_BYTES = 24;
 
     private final HeapBudget budget;
-    private final List<byte[]> blocks = new ArrayList<>();
+    private final byte[][] blocks;
 
-    /// For each string: the index of its block in 32 bits, then its offset and its length in 16 bits each.
-    private final long[] locations;
+    /// Where each string ends in its block. A long string takes no space there.
+    private final char[] ends;
+
+    /// The strings above [#MAX_PACKED_BYTES], by index. Empty until there is one.
+    private byte[] @Nullable [] longStrings = {};
 
     private int size;
-    private byte[] shared = new byte[MAX_SHARED_BYTES + 1];
-    private int sharedIndex;
-    private int sharedUsed;
 
     /// @param capacity how many strings will be added
     PackedStrings(HeapBudget budget, long capacity) {
+        long blockCount = Math.ceilDiv(capacity, STRINGS_PER_BLOCK);
+        budget.take(capacity * Character.BYTES + blockCount * (REFERENCE_BYTES + ARRAY_BYTES));
         this.budget = budget;
-        budget.take(capacity * Long.BYTES);
-        locations = new long[Math.toIntExact(capacity)];
-        sharedIndex = addBlock(shared);
+        ends = new char[Math.toIntExact(capacity)];
+        blocks = new byte[(int) blockCount][0];
     }
 
     int size() {
@@ -44,52 +43,62 @@ final class PackedStrings {
     }
 
     void add(byte[] string) {
-        if (string.length > MAX_SHARED_BYTES) {
-            locations[size++] = location(addBlock(string), 0, WHOLE_BLOCK);
-            return;
+        budget.take(string.length);
+        int block = size / STRINGS_PER_BLOCK;
+        int end = packedStart(size);
+        if (string.length > MAX_PACKED_BYTES) {
+            addLong(string);
+        } else {
+            if (end + string.length > blocks[block].length) {
+                blocks[block] = Arrays.copyOf(blocks[block], 2 * (end + string.length));
+            }
+            System.arraycopy(string, 0, blocks[block], end, string.length);
+            end += string.length;
         }
-        if (string.length > shared.length - sharedUsed) {
-            shared = new byte[Math.min(2 * shared.length, MAX_BLOCK_BYTES)];
-            sharedIndex = addBlock(shared);
-            sharedUsed = 0;
+        ends[size++] = (char) end;
+        if (size % STRINGS_PER_BLOCK == 0) {
+            blocks[block] = Arrays.copyOf(blocks[block], end);
         }
-        System.arraycopy(string, 0, shared, sharedUsed, string.length);
-        locations[size++] = location(sharedIndex, sharedUsed, string.length);
-        sharedUsed += string.length;
+    }
+
+    private void addLong(byte[] string) {
+        if (longStrings.length == 0) {
+            budget.take((long) REFERENCE_BYTES * ends.length);
+            longStrings = new byte[ends.length][];
+        }
+        budget.take(ARRAY_BYTES);
+        longStrings[size] = string;
     }
 
     byte[] get(int index) {
-        return length(index) == WHOLE_BLOCK ? block(index) : Arrays.copyOfRange(block(index), from(index), to(index));
+        byte[] whole = longString(index);
+        return whole != null ? whole : Arrays.copyOfRange(array(index), from(index), to(index));
     }
 
     /// Compares two of the strings as unsigned bytes.
     int compare(int a, int b) {
-        return Arrays.compareUnsigned(block(a), from(a), to(a), block(b), from(b), to(b));
+        return Arrays.compareUnsigned(array(a), from(a), to(a), array(b), from(b), to(b));
     }
 
-    private int addBlock(byte[] block) {
-        budget.take((long) BLOCK_OVERHEAD_BYTES + block.length);
-        blocks.add(block);
-        return blocks.size() - 1;
+    private byte @Nullable [] longString(int index) {
+        return longStrings.length == 0 ? null : longStrings[index];
     }
 
-    private static long location(int block, int offset, int length) {
-        return ((long) block << Integer.SIZE) | ((long) offset << Character.SIZE) | length;
+    private int packedStart(int index) {
+        return index % STRINGS_PER_BLOCK == 0 ? 0 : ends[index - 1];
     }
 
-    private byte[] block(int index) {
-        return blocks.get((int) (locations[index] >>> Integer.SIZE));
+    private byte[] array(int index) {
+        byte[] whole = longString(index);
+        return whole != null ? whole : blocks[index / STRINGS_PER_BLOCK];
     }
 
     private int from(int index) {
-        return (char) (locations[index] >>> Character.SIZE);
-    }
-
-    private int length(int index) {
-        return (char) locations[index];
+        return longString(index) != null ? 0 : packedStart(index);
     }
 
     private int to(int index) {
-        return length(index) == WHOLE_BLOCK ? block(index).length : from(index) + length(index);
+        byte[] whole = longString(index);
+        return whole != null ? whole.length : ends[index];
     }
 }

@@ -20,9 +20,12 @@ final class SortElements {
 
     private final HeapBudget budget;
     private final PackedStrings elements;
+    private final long wanted;
 
     /// @param count how many elements will be added
-    SortElements(Invocation in, long count) {
+    /// @param wanted how many of them a sort returns
+    SortElements(Invocation in, long count, long wanted) {
+        this.wanted = wanted;
         budget = new HeapBudget(in);
         elements = new PackedStrings(budget, count);
     }
@@ -32,7 +35,7 @@ final class SortElements {
     }
 
     List<byte[]> unsorted() {
-        return view(IntUnaryOperator.identity());
+        return view(elements.size(), IntUnaryOperator.identity());
     }
 
     /// Sorts by score, and equal scores by element.
@@ -77,16 +80,25 @@ final class SortElements {
         };
     }
 
-    private List<byte[]> sorted(IntBinaryOperator order, boolean descends) {
-        int size = elements.size();
-        budget.take((long) Integer.BYTES * (size + size / 2L));
-        int[] indexes = new int[size];
-        Arrays.setAll(indexes, i -> i);
-        mergeSort(indexes, 0, size, new int[size / 2], descends ? (a, b) -> order.applyAsInt(b, a) : order);
-        return view(position -> indexes[position]);
+    /// Returns only the wanted elements. It sorts them together with as many new ones at a time, and drops the rest.
+    private List<byte[]> sorted(IntBinaryOperator ascending, boolean descends) {
+        IntBinaryOperator order = descends ? (a, b) -> ascending.applyAsInt(b, a) : ascending;
+        int capacity = (int) Math.min(elements.size(), 2 * Math.max(wanted, 1));
+        budget.take(Integer.BYTES * (capacity + capacity / 2L));
+        int[] indexes = new int[capacity];
+        int[] scratch = new int[capacity / 2];
+        int kept = 0;
+        for (int next = 0; next < elements.size(); ) {
+            while (kept < capacity && next < elements.size()) {
+                indexes[kept++] = next++;
+            }
+            mergeSort(indexes, 0, kept, scratch, order);
+            kept = (int) Math.min(kept, wanted);
+        }
+        return view(kept, position -> indexes[position]);
     }
 
-    private List<byte[]> view(IntUnaryOperator indexAt) {
+    private List<byte[]> view(int size, IntUnaryOperator indexAt) {
         return new AbstractList<>() {
             @Override
             public byte[] get(int position) {
@@ -95,7 +107,7 @@ final class SortElements {
 
             @Override
             public int size() {
-                return elements.size();
+                return size;
             }
         };
     }
