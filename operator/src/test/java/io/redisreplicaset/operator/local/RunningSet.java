@@ -120,8 +120,10 @@ final class RunningSet {
         return text.toString();
     }
 
+    /// Uses a platform thread, because a virtual one keeps its carrier while it reads a pipe. The JVM's spare carrier
+    /// ends after 30 idle seconds, and on two cores no other virtual thread would run after that.
     private static Thread collect(InputStream from, List<String> into) {
-        return Thread.ofVirtual().start(() -> {
+        return Thread.ofPlatform().daemon().start(() -> {
             try (BufferedReader lines = new BufferedReader(new InputStreamReader(from, StandardCharsets.UTF_8))) {
                 for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                     into.add(line);
