@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /// The earlier replication streams whose writes a data set contains, each up to its fork.
 ///
 /// These are facts about the data, so they stay true in any copy of it. A copy in another set has other offsets, so
-/// they allow no partial resync, unlike the forks of a [ReplicationHistory].
+/// they allow a partial resync only as part of a [ReplicationHistory].
 ///
 /// @param all latest first, with each replication id once; only the first [ReplicationHistory#MAX_FORKS] are kept
 public record Forks(List<Fork> all) {
@@ -31,6 +31,13 @@ public record Forks(List<Fork> all) {
 
     public Forks with(Forks later) {
         return new Forks(Stream.concat(later.all.stream(), all.stream()).toList());
+    }
+
+    /// The forks of a stream that leaves this one at `offset`.
+    Forks cappedAt(long offset) {
+        return new Forks(all.stream()
+                .map(fork -> new Fork(fork.id(), Math.min(fork.offset(), offset)))
+                .toList());
     }
 
     /// Whether the data has every write of the stream `id` up to and including `offset`.

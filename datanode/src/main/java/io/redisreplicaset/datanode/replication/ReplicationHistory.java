@@ -15,7 +15,9 @@ import java.util.stream.Stream;
 /// stream only grows: whatever replaces the data starts a new history.
 ///
 /// @param forks latest first; only the first [#MAX_FORKS] are kept
-public record ReplicationHistory(ReplicationId id, List<Fork> forks) {
+/// @param inherited the upstream's forks. A replica that lags adopts a new id before the real fork, so its own record
+///     alone would later make it deny bytes of the old id that it has received since
+public record ReplicationHistory(ReplicationId id, List<Fork> forks, Forks inherited) {
     public static final long NO_SECOND_OFFSET = -1;
     static final int MAX_FORKS = 64;
 
@@ -30,6 +32,10 @@ public record ReplicationHistory(ReplicationId id, List<Fork> forks) {
 
     public ReplicationHistory {
         forks = forks.stream().limit(MAX_FORKS).toList();
+    }
+
+    public ReplicationHistory(ReplicationId id, List<Fork> forks) {
+        this(id, forks, Forks.NONE);
     }
 
     /// Creates the state of a new replication stream, which has no earlier replication ID.
@@ -53,7 +59,8 @@ public record ReplicationHistory(ReplicationId id, List<Fork> forks) {
         return new ReplicationHistory(
                 freshId,
                 Stream.concat(Stream.of(new Fork(id, offset + 1)), forks.stream())
-                        .toList());
+                        .toList(),
+                inherited.cappedAt(offset + 1));
     }
 
     /// Returns a replica's replication IDs after a partial sync at `offset`. If the upstream has a new ID, the
@@ -62,12 +69,26 @@ public record ReplicationHistory(ReplicationId id, List<Fork> forks) {
         return upstreamId.equals(id) ? this : promotedAt(offset, upstreamId);
     }
 
+    /// Adds the forks that the upstream has sent with its current id, which must be this history's.
+    public ReplicationHistory inheriting(Forks ofUpstream) {
+        return new ReplicationHistory(id, forks, inherited.with(ofUpstream));
+    }
+
+    /// The forks that a replica which resumes at `from` has yet to reach.
+    public Forks forksAfter(long from) {
+        return new Forks(allForks().filter(fork -> fork.offset() > from).toList());
+    }
+
+    private Stream<Fork> allForks() {
+        return Stream.concat(forks.stream(), inherited.all().stream());
+    }
+
     /// The first offset at which the stream of an earlier id may differ from this one; empty for any other id.
     public Optional<Long> forkOf(ReplicationId earlier) {
-        return forks.stream()
+        return allForks()
                 .filter(each -> each.id().equals(earlier))
                 .map(Fork::offset)
-                .findFirst();
+                .max(Long::compare);
     }
 
     /// Decides whether the backlog can serve `request` with a partial sync.

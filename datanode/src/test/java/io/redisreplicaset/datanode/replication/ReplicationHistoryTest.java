@@ -72,6 +72,32 @@ final class ReplicationHistoryTest {
     }
 
     @Test
+    void a_replica_that_lagged_at_a_promotion_knows_the_real_fork() {
+        ReplicationHistory third = laggingReplica().promotedAt(200, FOREIGN);
+
+        assertThat(third.decide(new PsyncRequest.Continue(BEFORE, 101), BACKLOG))
+                .isEqualTo(new Resume(101));
+        assertThat(third.decide(new PsyncRequest.Continue(BEFORE, 102), BACKLOG))
+                .isEqualTo(new FullSync(Reason.PAST_THE_FORK));
+        assertThat(third.forksAfter(71).text()).isEqualTo(OURS.hex() + "=201," + BEFORE.hex() + "=101");
+    }
+
+    @Test
+    void a_replica_that_leaves_the_stream_before_an_inherited_fork_shares_only_what_it_has() {
+        assertThat(laggingReplica().promotedAt(80, FOREIGN).forkOf(BEFORE)).contains(81L);
+        assertThat(laggingReplica().continuedUnder(FOREIGN, 80).forkOf(BEFORE)).contains(81L);
+    }
+
+    @Test
+    void inherited_forks_leave_the_second_offset_as_in_redis() {
+        assertThat(laggingReplica().secondOffset()).isEqualTo(71);
+    }
+
+    private static ReplicationHistory laggingReplica() {
+        return ReplicationHistory.startingWith(BEFORE).continuedUnder(OURS, 70).inheriting(HISTORY.forksAfter(71));
+    }
+
+    @Test
     void the_oldest_replication_id_is_dropped_at_the_history_limit() {
         ReplicationHistory history = HISTORY;
         for (int i = 0; i < ReplicationHistory.MAX_FORKS; i++) {

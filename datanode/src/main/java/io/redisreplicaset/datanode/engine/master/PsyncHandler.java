@@ -143,7 +143,9 @@ public final class PsyncHandler {
 
     private void resume(ReplicaPeer peer, long from) {
         stats.partialSyncs++;
-        stream(peer, from, peer.supportsPsync2 ? "CONTINUE " + lineage.history().id() : "CONTINUE");
+        String forks = peer.supportsForks ? lineage.history().forksAfter(from).text() : "";
+        String position = peer.supportsPsync2 ? lineage.history().id() + " " + forks : "";
+        stream(peer, from, ("CONTINUE " + position).strip());
     }
 
     private void stream(ReplicaPeer peer, long from, String reply) {

@@ -171,6 +171,8 @@ public final class ReplconfHandler {
             peer.supportsPsync2 = true;
         } else if (in.is(index, HandshakeParameters.FIELD_TTL_CAPABILITY)) {
             peer.isDataNode = true;
+        } else if (in.is(index, HandshakeParameters.FORKS_CAPABILITY)) {
+            peer.supportsForks = true;
         } else if (in.is(index, REDIS_8)) {
             peer.capabilities.add(HandshakeParameters.FIELD_TTL_CAPABILITY);
         } else if (in.is(index, CommitNotice.CAPABILITY)

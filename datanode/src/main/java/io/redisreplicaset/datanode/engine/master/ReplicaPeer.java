@@ -34,6 +34,7 @@ public final class ReplicaPeer implements FlowControl.Replica {
     String announcedAddress = "";
     boolean supportsEof;
     boolean supportsPsync2;
+    boolean supportsForks;
     boolean hasAnnouncedNoPort;
     boolean isDataNode;
     boolean isValkey;

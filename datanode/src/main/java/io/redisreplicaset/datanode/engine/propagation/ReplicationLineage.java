@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.engine.propagation;
 import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.port.ReplicationPosition;
 import io.redisreplicaset.datanode.replication.BacklogRange;
+import io.redisreplicaset.datanode.replication.Forks;
 import io.redisreplicaset.datanode.replication.PsyncRequest;
 import io.redisreplicaset.datanode.replication.PsyncVerdict;
 import io.redisreplicaset.datanode.replication.ReplicationHistory;
@@ -148,6 +149,11 @@ public final class ReplicationLineage {
     /// Adopts the new replication id that the upstream sent with +CONTINUE.
     public void continuedUnder(ReplicationId id) {
         history = history.continuedUnder(id, offset());
+    }
+
+    /// Keeps the forks that the upstream sent with +CONTINUE. Must follow [#continuedUnder].
+    public void inherit(Forks forks) {
+        history = history.inheriting(forks);
     }
 
     /// Restarts the stream at `id` and `offset` after a full sync. The old stream must have no readers left.

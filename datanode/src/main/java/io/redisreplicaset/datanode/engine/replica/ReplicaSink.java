@@ -11,6 +11,7 @@ import io.redisreplicaset.datanode.engine.port.SetMembership;
 import io.redisreplicaset.datanode.engine.propagation.AofBuffer;
 import io.redisreplicaset.datanode.engine.propagation.ReplicationLineage;
 import io.redisreplicaset.datanode.engine.snapshot.RdbMetadata;
+import io.redisreplicaset.datanode.replication.Forks;
 import io.redisreplicaset.datanode.replication.PsyncRequest;
 import io.redisreplicaset.datanode.replication.ReplicationId;
 import io.redisreplicaset.datanode.replication.ReplicationStream;
@@ -75,12 +76,13 @@ public record ReplicaSink(
     }
 
     @Override
-    public void resumed(Optional<ReplicationId> id) {
+    public void resumed(Optional<ReplicationId> id, Forks forks) {
         if (id.isPresent()) {
             lineage.continuedUnder(id.get());
             loads.forgetAuthor();
             idChanged.run();
         }
+        lineage.inherit(forks);
         lineage.createBacklogWithCurrentId();
     }
 

@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.engine.replica;
 
 import io.redisreplicaset.datanode.buffer.Chunks;
 import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.replication.Forks;
 import io.redisreplicaset.datanode.replication.PsyncRequest;
 import io.redisreplicaset.datanode.replication.ReplicationId;
 import io.redisreplicaset.datanode.replication.SnapshotFraming;
@@ -47,7 +48,7 @@ public interface ReplicationSink {
     /// Called when the upstream accepts a partial resync.
     ///
     /// @param id the new replication ID, if it has changed
-    void resumed(Optional<ReplicationId> id);
+    void resumed(Optional<ReplicationId> id, Forks forks);
 
     /// Whether applying the replication stream must pause.
     boolean holdsStream();

@@ -10,6 +10,7 @@ import io.redisreplicaset.datanode.engine.limits.Reservations;
 import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.port.SetMembership;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
+import io.redisreplicaset.datanode.replication.Forks;
 import io.redisreplicaset.datanode.replication.ReplicationId;
 import io.redisreplicaset.datanode.replication.SnapshotFraming;
 import io.redisreplicaset.datanode.replication.replica.AckPacer;
@@ -163,7 +164,7 @@ public final class UpstreamFollower {
             case LinkAction.Ack() -> ack();
             case LinkAction.Judge(long epoch, String _) ->
                 events.addLast(new LinkEvent.Judged(membership.upstreamAnswered(epoch)));
-            case LinkAction.Resume(Optional<ReplicationId> id) -> resume(id);
+            case LinkAction.Resume(Optional<ReplicationId> id, Forks forks) -> resume(id, forks);
             case LinkAction.Receive(var framing, var id, long offset) -> receive(framing, id, offset);
             case LinkAction.Load() -> handleLoadProgress(requireLoad().arrived());
             case LinkAction.DropSnapshot() -> dropSnapshot();
@@ -209,8 +210,8 @@ public final class UpstreamFollower {
         stall.clear();
     }
 
-    private void resume(Optional<ReplicationId> id) {
-        sink.resumed(id);
+    private void resume(Optional<ReplicationId> id, Forks forks) {
+        sink.resumed(id, forks);
         startStream();
     }
 

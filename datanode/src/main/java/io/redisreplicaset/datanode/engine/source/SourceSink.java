@@ -225,7 +225,7 @@ final class SourceSink implements ReplicationSink {
     // ---- Applying and forwarding the external server's replication stream
 
     @Override
-    public void resumed(Optional<ReplicationId> id) {
+    public void resumed(Optional<ReplicationId> id, Forks forks) {
         if (id.isPresent() && isCurrent()) {
             member.applyEffects(member.side().reached(new SourcePosition(id.get(), offset())));
         }

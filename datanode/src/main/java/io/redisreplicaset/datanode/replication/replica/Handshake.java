@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.replication.replica;
 
 import io.redisreplicaset.datanode.login.LoginCall;
 import io.redisreplicaset.datanode.replication.Capabilities;
+import io.redisreplicaset.datanode.replication.Forks;
 import io.redisreplicaset.datanode.replication.PsyncRequest;
 import io.redisreplicaset.datanode.replication.ReplicationId;
 import io.redisreplicaset.datanode.replication.SnapshotFraming;
@@ -222,7 +223,7 @@ public final class Handshake {
     private Step verdict(String text) {
         return switch (PsyncReply.parse(text)) {
             case PsyncReply.FullResync(ReplicationId id, long _) when isOwn(id) -> CYCLE;
-            case PsyncReply.Continue(Optional<ReplicationId> id)
+            case PsyncReply.Continue(Optional<ReplicationId> id, Forks _)
             when id.filter(this::isOwn).isPresent() -> CYCLE;
             case PsyncReply.FullResync(ReplicationId id, long offset) -> {
                 announcedId = Optional.of(id);
@@ -230,7 +231,7 @@ public final class Handshake {
                 actions.log("Full resync from MASTER: replication ID " + id + " at offset " + offset);
                 yield new Step.To(LinkState.AWAITING_SNAPSHOT);
             }
-            case PsyncReply.Continue(Optional<ReplicationId> id) -> continued(id, text);
+            case PsyncReply.Continue(Optional<ReplicationId> id, Forks forks) -> continued(id, forks, text);
             case PsyncReply.NotNow() -> new Step.Failed("MASTER can't serve a sync now: " + text);
             case PsyncReply.Malformed(String form) ->
                 new Step.Failed("expected '" + form + "' from MASTER, got '" + text + "'");
@@ -259,12 +260,12 @@ public final class Handshake {
         return new Step.To(LinkState.AWAITING_SNAPSHOT);
     }
 
-    private Step continued(Optional<ReplicationId> id, String text) {
+    private Step continued(Optional<ReplicationId> id, Forks forks, String text) {
         if (!(wanted instanceof PsyncRequest.Continue(ReplicationId asked, long _))) {
             return new Step.Failed("MASTER answered a full sync request with a partial sync: " + text);
         }
         actions.log("Successful partial resynchronization with master.");
-        actions.add(new LinkAction.Resume(id.filter(found -> !found.equals(asked))));
+        actions.add(new LinkAction.Resume(id.filter(found -> !found.equals(asked)), forks));
         return new Step.To(LinkState.CONNECTED);
     }
 

@@ -30,6 +30,9 @@ public record HandshakeParameters(
     /// The REPLCONF capability for hash field TTLs. Other servers ignore it.
     public static final String FIELD_TTL_CAPABILITY = "hash-field-expiry";
 
+    /// The REPLCONF capability of a member that takes the upstream's forks in `+CONTINUE`.
+    public static final String FORKS_CAPABILITY = "replicaset-forks";
+
     /// A data node's reply to capabilities that show a data node with extended types. Other servers reply `OK`.
     public static final String DATA_NODE_REPLY = "OK data-node";
 
@@ -52,7 +55,7 @@ public record HandshakeParameters(
     /// completes this node's login. Each command gets a one-line reply.
     List<LinkCommand> toMember(LinkCommand proof) {
         List<LinkCommand> commands = new ArrayList<>(List.of(proof));
-        addDescription(commands, types, "capa", CommitNotice.CAPABILITY);
+        addDescription(commands, types, "capa", CommitNotice.CAPABILITY, "capa", FORKS_CAPABILITY);
         List<String> words = new ArrayList<>(List.of("REPLCONF", "replicaset"));
         words.addAll(member);
         commands.add(new LinkCommand(words));

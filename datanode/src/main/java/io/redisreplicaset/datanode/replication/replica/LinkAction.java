@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.replication.replica;
 
+import io.redisreplicaset.datanode.replication.Forks;
 import io.redisreplicaset.datanode.replication.ReplicationId;
 import io.redisreplicaset.datanode.replication.SnapshotFraming;
 import java.util.List;
@@ -35,7 +36,9 @@ public sealed interface LinkAction {
     record Judge(long epoch, String nodeId) implements LinkAction {}
 
     /// Resume the stream at this node's offset. `id` is present if the replication id has changed.
-    record Resume(Optional<ReplicationId> id) implements LinkAction {}
+    ///
+    /// @param forks those of the upstream that lie ahead of that offset
+    record Resume(Optional<ReplicationId> id, Forks forks) implements LinkAction {}
 
     /// Receive a snapshot, starting with the next byte.
     ///

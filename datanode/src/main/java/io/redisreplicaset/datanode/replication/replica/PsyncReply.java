@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.replication.replica;
 
+import io.redisreplicaset.datanode.replication.Forks;
 import io.redisreplicaset.datanode.replication.ReplicationId;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -16,7 +17,8 @@ sealed interface PsyncReply {
     /// The partial sync was accepted.
     ///
     /// @param id empty if the upstream predates PSYNC2 and sends a bare +CONTINUE
-    record Continue(Optional<ReplicationId> id) implements PsyncReply {}
+    /// @param forks those of the upstream that lie ahead; only a member sends any
+    record Continue(Optional<ReplicationId> id, Forks forks) implements PsyncReply {}
 
     /// -NOMASTERLINK or -LOADING: the upstream cannot serve a sync yet.
     record NotNow() implements PsyncReply {}
@@ -39,17 +41,23 @@ sealed interface PsyncReply {
                     : new Malformed("+FULLRESYNC <id> <offset>");
         }
         if (line.startsWith(CONTINUE)) {
-            String id = line.substring(CONTINUE.length()).strip();
-            if (id.isEmpty()) {
-                return new Continue(Optional.empty());
-            }
-            return ReplicationId.isWellFormed(id)
-                    ? new Continue(Optional.of(new ReplicationId(id)))
-                    : new Malformed("+CONTINUE <id>");
+            return parseContinue(line.substring(CONTINUE.length()).strip());
         }
         if (line.startsWith("-NOMASTERLINK") || line.startsWith("-LOADING")) {
             return new NotNow();
         }
         return line.startsWith("-ERR") ? new Unknown() : new Refused();
+    }
+
+    private static PsyncReply parseContinue(String arguments) {
+        if (arguments.isEmpty()) {
+            return new Continue(Optional.empty(), Forks.NONE);
+        }
+        String[] words = arguments.split(" ", 2);
+        String forksText = words.length > 1 ? words[1] : "";
+        Forks forks = Forks.parse(forksText);
+        return ReplicationId.isWellFormed(words[0]) && forks.text().equals(forksText)
+                ? new Continue(Optional.of(new ReplicationId(words[0])), forks)
+                : new Malformed("+CONTINUE <id>");
     }
 }

@@ -145,7 +145,7 @@ final class LinkTrace {
             case LinkAction.SendKeepalive() -> "send a sign of life";
             case LinkAction.Ack() -> "ack";
             case LinkAction.Judge(long epoch, String nodeId) -> "judge epoch " + epoch + " of " + nodeId;
-            case LinkAction.Resume(var id) ->
+            case LinkAction.Resume(var id, var _) ->
                 id.map(other -> "resume, under " + other.hex()).orElse("resume");
             case LinkAction.Receive(var framing, var id, long offset) ->
                 "receive " + framing.header() + ", to stand at " + offset + " of "
