@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -31,6 +32,13 @@ public record Forks(List<Fork> all) {
 
     public Forks with(Forks later) {
         return new Forks(Stream.concat(later.all.stream(), all.stream()).toList());
+    }
+
+    Optional<Long> offsetOf(ReplicationId id) {
+        return all.stream()
+                .filter(fork -> fork.id().equals(id))
+                .map(Fork::offset)
+                .findFirst();
     }
 
     /// The forks of a stream that leaves this one at `offset`.

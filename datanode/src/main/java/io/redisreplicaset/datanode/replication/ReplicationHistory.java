@@ -56,22 +56,29 @@ public record ReplicationHistory(ReplicationId id, List<Fork> forks, Forks inher
     /// Returns the replication IDs after a promotion to master. `freshId` becomes the current ID, and the old ID
     /// stays valid up to and including `offset`.
     public ReplicationHistory promotedAt(long offset, ReplicationId freshId) {
-        return new ReplicationHistory(
-                freshId,
-                Stream.concat(Stream.of(new Fork(id, offset + 1)), forks.stream())
-                        .toList(),
-                inherited.cappedAt(offset + 1));
+        return continuedUnder(freshId, offset, Forks.NONE);
     }
 
     /// Returns a replica's replication IDs after a partial sync at `offset`. If the upstream has a new ID, the
     /// replica adopts it and keeps the old one as its secondary ID.
-    public ReplicationHistory continuedUnder(ReplicationId upstreamId, long offset) {
-        return upstreamId.equals(id) ? this : promotedAt(offset, upstreamId);
+    ///
+    /// @param ofUpstream the upstream's [#forksAfter] that offset
+    public ReplicationHistory continuedUnder(ReplicationId upstreamId, long offset, Forks ofUpstream) {
+        if (upstreamId.equals(id)) {
+            return new ReplicationHistory(id, forks, inherited.with(ofUpstream));
+        }
+        // What was inherited describes the old stream, so it holds only as far as the new one shares that.
+        long realFork = ofUpstream.offsetOf(id).orElse(offset + 1);
+        return new ReplicationHistory(
+                upstreamId,
+                Stream.concat(Stream.of(new Fork(id, offset + 1)), forks.stream())
+                        .toList(),
+                inherited.cappedAt(realFork).with(ofUpstream));
     }
 
-    /// Adds the forks that the upstream has sent with its current id, which must be this history's.
-    public ReplicationHistory inheriting(Forks ofUpstream) {
-        return new ReplicationHistory(id, forks, inherited.with(ofUpstream));
+    /// The offset of the first byte under the current id, as far as it is known.
+    public long startOffset() {
+        return allForks().mapToLong(Fork::offset).max().orElse(1);
     }
 
     /// The forks that a replica which resumes at `from` has yet to reach.

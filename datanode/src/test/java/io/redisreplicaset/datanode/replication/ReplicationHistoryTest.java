@@ -85,7 +85,18 @@ final class ReplicationHistoryTest {
     @Test
     void a_replica_that_leaves_the_stream_before_an_inherited_fork_shares_only_what_it_has() {
         assertThat(laggingReplica().promotedAt(80, FOREIGN).forkOf(BEFORE)).contains(81L);
-        assertThat(laggingReplica().continuedUnder(FOREIGN, 80).forkOf(BEFORE)).contains(81L);
+        assertThat(laggingReplica().continuedUnder(FOREIGN, 80, Forks.NONE).forkOf(BEFORE))
+                .contains(81L);
+    }
+
+    @Test
+    void an_inherited_fork_survives_an_upstream_that_has_forgotten_it() {
+        ReplicationHistory restarted = ReplicationHistory.startingWith(OURS).promotedAt(200, FOREIGN);
+
+        ReplicationHistory replica = laggingReplica().continuedUnder(FOREIGN, 80, restarted.forksAfter(81));
+
+        assertThat(replica.forkOf(BEFORE)).contains(101L);
+        assertThat(replica.startOffset()).isEqualTo(201);
     }
 
     @Test
@@ -94,14 +105,14 @@ final class ReplicationHistoryTest {
     }
 
     private static ReplicationHistory laggingReplica() {
-        return ReplicationHistory.startingWith(BEFORE).continuedUnder(OURS, 70).inheriting(HISTORY.forksAfter(71));
+        return ReplicationHistory.startingWith(BEFORE).continuedUnder(OURS, 70, HISTORY.forksAfter(71));
     }
 
     @Test
     void the_oldest_replication_id_is_dropped_at_the_history_limit() {
         ReplicationHistory history = HISTORY;
         for (int i = 0; i < ReplicationHistory.MAX_FORKS; i++) {
-            history = history.continuedUnder(new ReplicationId("%040x".formatted(i)), 200);
+            history = history.continuedUnder(new ReplicationId("%040x".formatted(i)), 200, Forks.NONE);
         }
 
         assertThat(history.decide(new PsyncRequest.Continue(OURS, 60), BACKLOG)).isEqualTo(new Resume(60));
@@ -132,10 +143,10 @@ final class ReplicationHistoryTest {
 
     @Test
     void a_partial_resync_under_a_new_replication_id_keeps_the_old_id_in_the_history() {
-        ReplicationHistory replica = ReplicationHistory.startingWith(BEFORE).continuedUnder(OURS, 100);
+        ReplicationHistory replica = ReplicationHistory.startingWith(BEFORE).continuedUnder(OURS, 100, Forks.NONE);
 
         assertThat(replica).isEqualTo(HISTORY);
-        assertThat(replica.continuedUnder(OURS, 150)).isSameAs(replica);
+        assertThat(replica.continuedUnder(OURS, 150, Forks.NONE)).isEqualTo(replica);
     }
 
     @Test

@@ -142,8 +142,8 @@ final class DownstreamSide {
             switch (node.data().judge(request)) {
                 case PsyncVerdict.Resume(long from) -> {
                     Entry end = sim.rules().entryEndingAt(node, from - 1);
-                    wire.sendAsServer(
-                            new OfReplication.Continue(node.data().history().id(), end));
+                    wire.sendAsServer(new OfReplication.Continue(
+                            node.data().history().id(), node.data().history().forksAfter(from), end));
                     cursor = end;
                 }
                 case PsyncVerdict.FullSync(var why) -> beginFullSync(request, why);

@@ -3,6 +3,7 @@ package io.redisreplicaset.operator.sim;
 import io.redisreplicaset.datanode.membership.HeartbeatAnswer;
 import io.redisreplicaset.datanode.membership.ReplicaHello;
 import io.redisreplicaset.datanode.membership.ReplicaSide.Ack;
+import io.redisreplicaset.datanode.replication.Forks;
 import io.redisreplicaset.datanode.replication.PsyncRequest;
 import io.redisreplicaset.datanode.replication.ReplicationId;
 import java.util.List;
@@ -22,7 +23,7 @@ final class Messages {
         record Psync(PsyncRequest request) implements OfReplication {}
 
         /// @param end the last entry that both sides should hold, sent so that this can be verified
-        record Continue(ReplicationId id, Entry end) implements OfReplication {}
+        record Continue(ReplicationId id, Forks forks, Entry end) implements OfReplication {}
 
         record FullResync() implements OfReplication {}
 

@@ -1,6 +1,7 @@
 package io.redisreplicaset.operator.sim;
 
 import io.redisreplicaset.datanode.replication.BacklogRange;
+import io.redisreplicaset.datanode.replication.Forks;
 import io.redisreplicaset.datanode.replication.PsyncRequest;
 import io.redisreplicaset.datanode.replication.PsyncVerdict;
 import io.redisreplicaset.datanode.replication.ReplicationHistory;
@@ -53,8 +54,8 @@ final class NodeData {
         history = history.promotedAt(end.endOffset(), freshId);
     }
 
-    void continuedUnder(ReplicationId id) {
-        history = history.continuedUnder(id, end.endOffset());
+    void continuedUnder(ReplicationId id, Forks forks) {
+        history = history.continuedUnder(id, end.endOffset(), forks);
     }
 
     void replacedBy(Saved snapshot) {

@@ -4,6 +4,7 @@ import io.redisreplicaset.datanode.membership.HistoryMarker;
 import io.redisreplicaset.datanode.membership.ReplicaHello;
 import io.redisreplicaset.datanode.membership.ReplicaSide.Ack;
 import io.redisreplicaset.datanode.membership.Upstream;
+import io.redisreplicaset.datanode.replication.Forks;
 import io.redisreplicaset.datanode.replication.PsyncRequest;
 import io.redisreplicaset.datanode.replication.ReplicationId;
 import io.redisreplicaset.operator.api.LinkStatus;
@@ -260,7 +261,7 @@ final class UpstreamSide {
                     }
                 }
                 case OfReplication.Refused(String error) -> retryLater(error);
-                case OfReplication.Continue(ReplicationId id, Entry theirs) -> resume(id, theirs);
+                case OfReplication.Continue(ReplicationId id, Forks forks, Entry theirs) -> resume(id, forks, theirs);
                 case OfReplication.FullResync() -> {
                     state = State.SYNCING;
                     if (!sim.mutation().keepsDataUntilTheSyncIsComplete()) {
@@ -279,10 +280,11 @@ final class UpstreamSide {
             }
         }
 
-        private void resume(ReplicationId id, Entry theirs) {
+        private void resume(ReplicationId id, Forks forks, Entry theirs) {
             sim.rules().resumed(node, theirs);
-            if (!id.equals(node.data().history().id())) {
-                node.data().continuedUnder(id);
+            boolean hasNewId = !id.equals(node.data().history().id());
+            node.data().continuedUnder(id, forks);
+            if (hasNewId) {
                 node.downstream().dropAll();
             }
             isUp("goes on from", node.data().end());

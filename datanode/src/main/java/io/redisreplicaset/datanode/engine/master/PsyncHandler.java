@@ -92,7 +92,7 @@ public final class PsyncHandler {
     /// Whether a quorum has a byte of the current replication id. A standby must not adopt the id before that, because
     /// the next master may never have heard of it.
     private boolean isIdCommitted() {
-        return membership.announceableOffset() >= Math.max(1, lineage.history().secondOffset());
+        return membership.announceableOffset() >= lineage.history().startOffset();
     }
 
     private PsyncVerdict judge(Invocation in, ReplicaPeer peer) {

@@ -146,14 +146,9 @@ public final class ReplicationLineage {
         isUpstreams = true;
     }
 
-    /// Adopts the new replication id that the upstream sent with +CONTINUE.
-    public void continuedUnder(ReplicationId id) {
-        history = history.continuedUnder(id, offset());
-    }
-
-    /// Keeps the forks that the upstream sent with +CONTINUE. Must follow [#continuedUnder].
-    public void inherit(Forks forks) {
-        history = history.inheriting(forks);
+    /// Adopts the replication id and the forks that the upstream sent with +CONTINUE.
+    public void continuedUnder(ReplicationId id, Forks forks) {
+        history = history.continuedUnder(id, offset(), forks);
     }
 
     /// Restarts the stream at `id` and `offset` after a full sync. The old stream must have no readers left.

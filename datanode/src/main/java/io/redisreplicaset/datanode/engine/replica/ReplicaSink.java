@@ -77,12 +77,11 @@ public record ReplicaSink(
 
     @Override
     public void resumed(Optional<ReplicationId> id, Forks forks) {
+        lineage.continuedUnder(id.orElse(lineage.history().id()), forks);
         if (id.isPresent()) {
-            lineage.continuedUnder(id.get());
             loads.forgetAuthor();
             idChanged.run();
         }
-        lineage.inherit(forks);
         lineage.createBacklogWithCurrentId();
     }
 

@@ -8,6 +8,7 @@ import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.engine.VirtualClock;
 import io.redisreplicaset.datanode.engine.port.ReplicationPosition;
 import io.redisreplicaset.datanode.memory.CheckedMemory;
+import io.redisreplicaset.datanode.replication.Forks;
 import io.redisreplicaset.datanode.replication.PsyncRequest;
 import io.redisreplicaset.datanode.replication.PsyncVerdict;
 import io.redisreplicaset.datanode.replication.ReplicationHistory;
@@ -141,7 +142,7 @@ final class ReplicationLineageTest {
     @Test
     void a_replica_adopts_the_new_replication_id_of_its_upstream_and_remembers_the_old_id() {
         lineage.replacedBy(THEIRS, 1000, 0);
-        lineage.continuedUnder(OTHER);
+        lineage.continuedUnder(OTHER, Forks.NONE);
         assertThat(lineage.history())
                 .isEqualTo(new ReplicationHistory(OTHER, List.of(new ReplicationHistory.Fork(THEIRS, 1001))));
     }

@@ -23,7 +23,7 @@ final class SortElements {
     private final long wanted;
 
     /// @param count how many elements will be added
-    /// @param wanted how many of them a sort returns
+    /// @param wanted how many of the first ones a sort returns: the offset of LIMIT plus its count
     SortElements(Invocation in, long count, long wanted) {
         this.wanted = wanted;
         budget = new HeapBudget(in);
@@ -80,7 +80,7 @@ final class SortElements {
         };
     }
 
-    /// Returns only the wanted elements. It sorts them together with as many new ones at a time, and drops the rest.
+    /// Top-k selection: sorts batches of `2 * wanted` elements, and carries the first `wanted` into the next batch.
     private List<byte[]> sorted(IntBinaryOperator ascending, boolean descends) {
         IntBinaryOperator order = descends ? (a, b) -> ascending.applyAsInt(b, a) : ascending;
         int capacity = (int) Math.min(elements.size(), 2 * Math.max(wanted, 1));
