@@ -65,7 +65,7 @@ public record ReplicationHistory(ReplicationId id, List<Fork> forks, Forks inher
     /// @param ofUpstream the upstream's [#forksAfter] that offset
     public ReplicationHistory continuedUnder(ReplicationId upstreamId, long offset, Forks ofUpstream) {
         if (upstreamId.equals(id)) {
-            return new ReplicationHistory(id, forks, inherited.with(ofUpstream));
+            return ofUpstream.all().isEmpty() ? this : new ReplicationHistory(id, forks, inherited.with(ofUpstream));
         }
         // What was inherited describes the old stream, so it holds only as far as the new one shares that.
         long realFork = ofUpstream.offsetOf(id).orElse(offset + 1);

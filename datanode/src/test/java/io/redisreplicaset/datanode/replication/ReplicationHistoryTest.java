@@ -146,7 +146,7 @@ final class ReplicationHistoryTest {
         ReplicationHistory replica = ReplicationHistory.startingWith(BEFORE).continuedUnder(OURS, 100, Forks.NONE);
 
         assertThat(replica).isEqualTo(HISTORY);
-        assertThat(replica.continuedUnder(OURS, 150, Forks.NONE)).isEqualTo(replica);
+        assertThat(replica.continuedUnder(OURS, 150, Forks.NONE)).isSameAs(replica);
     }
 
     @Test
