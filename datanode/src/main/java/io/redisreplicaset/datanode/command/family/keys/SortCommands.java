@@ -114,14 +114,14 @@ final class SortCommands {
             // or in a script, replicas must get the same result, so the set is sorted anyway.
             default ->
                 (options.targetAt() == 0 && !in.isFromScript()
-                                ? all(in, options, value).unsorted()
+                                ? all(in, value).unsorted()
                                 : sorted(in, options, value, true, null))
                         .subList((int) from, (int) end);
         };
     }
 
     private static List<byte[]> inOrder(Invocation in, ListValue list, boolean descends, long from, long end) {
-        SortElements elements = new SortElements(in, end - from, end - from);
+        SortElements elements = new SortElements(in, end - from);
         long size = list.size();
         list.forEach(descends ? size - end : from, descends ? size - from : end, (_, element) -> {
             elements.add(element);
@@ -131,7 +131,7 @@ final class SortCommands {
     }
 
     private static List<byte[]> inOrder(Invocation in, SortedSetValue set, boolean descends, long from, long end) {
-        SortElements elements = new SortElements(in, end - from, end - from);
+        SortElements elements = new SortElements(in, end - from);
         if (descends) {
             set.forEachBackwards(set.size() - from, set.size() - end, (member, _) -> elements.add(member));
         } else {
@@ -140,8 +140,8 @@ final class SortCommands {
         return elements.unsorted();
     }
 
-    private static SortElements all(Invocation in, SortOptions options, CollectionValue value) {
-        SortElements elements = new SortElements(in, value.size(), options.end(value.size()));
+    private static SortElements all(Invocation in, CollectionValue value) {
+        SortElements elements = new SortElements(in, value.size());
         ElementIterator iterator = value.elements();
         while (iterator.next()) {
             elements.add(iterator.element());
@@ -155,17 +155,17 @@ final class SortCommands {
             CollectionValue value,
             boolean isAlphabetic,
             @Nullable SortPattern weight) {
-        SortElements elements = all(in, options, value);
+        SortElements elements = all(in, value);
+        SortElements.Order order = new SortElements.Order(options.descends(), options.end(value.size()));
         if (!isAlphabetic) {
-            return elements.byScore(
-                    element -> score(weight == null ? element : weight.lookUp(in, element)), options.descends());
+            return elements.byScore(element -> score(weight == null ? element : weight.lookUp(in, element)), order);
         }
         if (weight == null) {
-            return elements.byElement(options.descends());
+            return elements.byElement(order);
         }
         // A set's iteration order differs between replicas.
         boolean breaksTies = value instanceof SetValue && options.targetAt() != 0;
-        return elements.byText(element -> weight.lookUp(in, element), breaksTies, options.descends());
+        return elements.byText(element -> weight.lookUp(in, element), breaksTies, order);
     }
 
     /// Parses a number like C's `strtod`: skips leading whitespace, stops at a NUL, and treats empty text as 0.

@@ -18,14 +18,14 @@ import org.jspecify.annotations.Nullable;
 final class SortElements {
     private static final byte[] EMPTY = {};
 
+    /// @param wanted how many of the first elements a sort returns: the offset of LIMIT plus its count
+    record Order(boolean descends, long wanted) {}
+
     private final HeapBudget budget;
     private final PackedStrings elements;
-    private final long wanted;
 
     /// @param count how many elements will be added
-    /// @param wanted how many of the first ones a sort returns: the offset of LIMIT plus its count
-    SortElements(Invocation in, long count, long wanted) {
-        this.wanted = wanted;
+    SortElements(Invocation in, long count) {
         budget = new HeapBudget(in);
         elements = new PackedStrings(budget, count);
     }
@@ -41,25 +41,25 @@ final class SortElements {
     /// Sorts by score, and equal scores by element.
     ///
     /// @throws ErrorReply if a score is NaN. As in Redis, all scores are looked up first
-    List<byte[]> byScore(ToDoubleFunction<byte[]> scoreOf, boolean descends) {
+    List<byte[]> byScore(ToDoubleFunction<byte[]> scoreOf, Order order) {
         budget.take((long) Double.BYTES * elements.size());
         double[] scores = new double[elements.size()];
         Arrays.setAll(scores, i -> scoreOf.applyAsDouble(elements.get(i)));
         if (Arrays.stream(scores).anyMatch(Double::isNaN)) {
             throw new ErrorReply("ERR One or more scores can't be converted into double");
         }
-        return sorted(thenByElement((a, b) -> Double.compare(scores[a], scores[b])), descends);
+        return sorted(thenByElement((a, b) -> Double.compare(scores[a], scores[b])), order);
     }
 
     /// Sorts by the elements' own bytes.
-    List<byte[]> byElement(boolean descends) {
-        return sorted(elements::compare, descends);
+    List<byte[]> byElement(Order order) {
+        return sorted(elements::compare, order);
     }
 
     /// Sorts by a text that is looked up for each element. Elements without one come first.
     ///
     /// @param breaksTies whether equal texts are sorted by element, instead of keeping their order
-    List<byte[]> byText(Function<byte[], byte @Nullable []> textOf, boolean breaksTies, boolean descends) {
+    List<byte[]> byText(Function<byte[], byte @Nullable []> textOf, boolean breaksTies, Order order) {
         PackedStrings texts = new PackedStrings(budget, elements.size());
         budget.take(elements.size());
         boolean[] hasText = new boolean[elements.size()];
@@ -68,9 +68,9 @@ final class SortElements {
             hasText[i] = text != null;
             texts.add(Objects.requireNonNullElse(text, EMPTY));
         }
-        IntBinaryOperator order =
+        IntBinaryOperator byText =
                 (a, b) -> hasText[a] == hasText[b] ? texts.compare(a, b) : Boolean.compare(hasText[a], hasText[b]);
-        return sorted(breaksTies ? thenByElement(order) : order, descends);
+        return sorted(breaksTies ? thenByElement(byText) : byText, order);
     }
 
     private IntBinaryOperator thenByElement(IntBinaryOperator first) {
@@ -81,8 +81,9 @@ final class SortElements {
     }
 
     /// Top-k selection: sorts batches of `2 * wanted` elements, and carries the first `wanted` into the next batch.
-    private List<byte[]> sorted(IntBinaryOperator ascending, boolean descends) {
-        IntBinaryOperator order = descends ? (a, b) -> ascending.applyAsInt(b, a) : ascending;
+    private List<byte[]> sorted(IntBinaryOperator ascending, Order order) {
+        long wanted = order.wanted();
+        IntBinaryOperator comparator = order.descends() ? (a, b) -> ascending.applyAsInt(b, a) : ascending;
         int capacity = (int) Math.min(elements.size(), 2 * Math.max(wanted, 1));
         budget.take(Integer.BYTES * (capacity + capacity / 2L));
         int[] indexes = new int[capacity];
@@ -92,7 +93,7 @@ final class SortElements {
             while (kept < capacity && next < elements.size()) {
                 indexes[kept++] = next++;
             }
-            mergeSort(indexes, 0, kept, scratch, order);
+            mergeSort(indexes, 0, kept, scratch, comparator);
             kept = (int) Math.min(kept, wanted);
         }
         return view(kept, position -> indexes[position]);
