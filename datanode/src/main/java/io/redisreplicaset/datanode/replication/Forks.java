@@ -50,7 +50,7 @@ public record Forks(List<Fork> all) {
 
     /// Whether the data has every write of the stream `id` up to and including `offset`.
     public boolean include(ReplicationId id, long offset) {
-        return all.stream().anyMatch(fork -> fork.id().equals(id) && offset < fork.offset());
+        return offsetOf(id).filter(fork -> offset < fork).isPresent();
     }
 
     public String text() {
