@@ -58,6 +58,8 @@ final class SentinelSystem implements SystemUnderTest {
                 String.valueOf(port + ordinal),
                 "--bind",
                 "127.0.0.1",
+                "--dir", // a replica stores the RDB of a full sync there, and loads it after a restart
+                Files.createDirectories(directory.resolve(name(ordinal))).toString(),
                 "--save",
                 "",
                 "--notify-keyspace-events",
