@@ -86,6 +86,11 @@ public record ReplicationHistory(ReplicationId id, List<Fork> forks, Forks inher
         return new Forks(allForks().filter(fork -> fork.offset() > from).toList());
     }
 
+    /// What data that has this stream up to and including `offset` contains of the earlier streams.
+    public Forks forksOfDataAt(long offset) {
+        return new Forks(allForks().toList()).cappedAt(offset + 1);
+    }
+
     private Stream<Fork> allForks() {
         return Stream.concat(forks.stream(), inherited.all().stream());
     }

@@ -100,6 +100,12 @@ final class ReplicationHistoryTest {
     }
 
     @Test
+    void the_data_of_a_lagging_replica_contains_an_earlier_stream_only_as_far_as_it_has_come() {
+        assertThat(laggingReplica().forksOfDataAt(80).offsetOf(BEFORE)).contains(81L);
+        assertThat(laggingReplica().forksOfDataAt(200).offsetOf(BEFORE)).contains(101L);
+    }
+
+    @Test
     void inherited_forks_leave_the_second_offset_as_in_redis() {
         assertThat(laggingReplica().secondOffset()).isEqualTo(71);
     }

@@ -4,7 +4,6 @@ import io.redisreplicaset.datanode.engine.port.EventLoopTask;
 import io.redisreplicaset.datanode.engine.port.SetMembership;
 import io.redisreplicaset.datanode.engine.propagation.ReplicationLineage;
 import io.redisreplicaset.datanode.engine.state.ForkRecord;
-import io.redisreplicaset.datanode.replication.Forks;
 import io.redisreplicaset.datanode.replication.ReplicationHistory;
 import io.redisreplicaset.datanode.replication.ReplicationId;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +39,7 @@ public final class ForkRecorder implements EventLoopTask {
         if (!history.id().equals(recordedId) || record.forks().isEmpty()) {
             recordedId = history.id();
             isReplicated = false;
-            record.add(new Forks(history.forks()));
+            record.add(history.forksOfDataAt(lineage.offset()));
         }
         isReplicated = isReplicated || membership.insertIntoStream(replicate);
     }

@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.engine.replication;
 import static io.redisreplicaset.datanode.engine.replication.FakeReplica.standbyOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.engine.replication.WiredLinks.Link;
 import io.redisreplicaset.datanode.membership.SourcePosition;
 import io.redisreplicaset.datanode.replication.ReplicationId;
 import io.redisreplicaset.datanode.replication.master.SnapshotSharing;
@@ -18,13 +19,14 @@ final class StandbyFeedTest {
     private final WiredNode master;
     private final WiredNode replica;
     private final WiredLinks links = new WiredLinks();
+    private final Link toReplica;
 
     StandbyFeedTest(@TempDir Path directory) {
         this.directory = directory;
         master = WiredNode.member(directory, "cache-0");
         replica = WiredNode.member(directory, "cache-1");
         master.promote(1, replica.status("nodeId"));
-        links.follow(replica, master, 1);
+        toReplica = links.follow(replica, master, 1);
     }
 
     private FakeReplica onlineStandbyOf(WiredNode upstream) {
@@ -141,6 +143,26 @@ final class StandbyFeedTest {
 
         assertThat(info(newcomer).includes(held)).isTrue();
         assertThat(info(newcomer).includes(new SourcePosition(held.id(), held.offset() + 1)))
+                .isFalse();
+    }
+
+    @Test
+    void a_member_that_lagged_at_a_promotion_proves_what_it_has_without_the_record_of_that_master() {
+        WiredNode lagging = WiredNode.member(directory, "cache-2");
+        links.follow(lagging, master, 1);
+        onlineStandbyOf(master);
+        write("SET k last");
+        SourcePosition held = end(master);
+        WiredLinks.carry(toReplica);
+        lagging.coordinatorCommand("FENCE set-1 2 me");
+        replica.promote(2);
+
+        links.followUpTo("last\r\n", lagging, replica, 2);
+        lagging.promote(3);
+
+        assertThat(lagging.client().send("GET k")).contains("last");
+        assertThat(info(lagging).includes(held)).isTrue();
+        assertThat(info(lagging).includes(new SourcePosition(held.id(), held.offset() + 1)))
                 .isFalse();
     }
 

@@ -61,6 +61,21 @@ public final class WiredLinks {
         return link;
     }
 
+    /// Resumes a replica, and delivers the stream only up to the first occurrence of `end`.
+    void followUpTo(String end, WiredNode replica, WiredNode upstream, long epoch) {
+        replica.coordinatorCommand("FOLLOW set-1 " + epoch + " " + ADDRESS);
+        Link link = open(replica, upstream);
+        for (int i = 0;
+                i < EXCHANGES_TO_REST && !replica.info("master_link_status").equals("up");
+                i++) {
+            link.carryRequests();
+        }
+        upstream.runUntilIdle();
+        String stream = link.atUpstream().receivedBytes();
+        assertThat(stream).contains(end);
+        link.ofReplica().sends(stream.substring(0, stream.indexOf(end) + end.length()));
+    }
+
     /// Accepts the replica's latest attempt to connect.
     Link open(WiredNode replica, WiredNode upstream) {
         return open(replica, upstream, UnaryOperator.identity());
