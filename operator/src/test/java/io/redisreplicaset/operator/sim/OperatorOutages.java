@@ -60,7 +60,7 @@ final class OperatorOutages {
                 default -> sim.network().cutBothWays(coordinator.name(), Sim.API);
             }
         }
-        sim.time().after(timeouts(0, 1), this::hurtMaster);
+        sim.time().after(timeouts(0, 1), random.nextInt(6) == 0 ? this::stopWithOnlyMasterSaving : this::hurtMaster);
         if (random.nextBoolean()) {
             sim.time().after(timeouts(2, 6), this::hurtMaster);
         }
@@ -103,6 +103,18 @@ final class OperatorOutages {
                         .processes()
                         .forEach(other ->
                                 cutForAWhile(master.pod().host(), other.pod().host()));
+            }
+        }
+    }
+
+    /// No replica is intact afterwards, so only a coordinator can tell that the master has no successor.
+    private void stopWithOnlyMasterSaving() {
+        for (NodeProcess process : isOver ? List.<NodeProcess>of() : sim.cluster().processes()) {
+            if (process.isMaster()) {
+                sim.cluster().delete(process.name());
+            } else {
+                process.addTrace("EVICT");
+                sim.cluster().evict(process.pod());
             }
         }
     }

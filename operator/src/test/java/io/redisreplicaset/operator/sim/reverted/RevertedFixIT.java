@@ -19,8 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Searches the seeds from 1 on, and prints the first that finds each fault. `-Dsim.fault=<text>` selects the faults
-/// whose description has that text, and `-Dsim.first=<seed>` another start.
+/// Searches the seeds from `-Dsim.first` on, and prints the first that finds each fault. `-Dsim.fault=<text>` selects
+/// the faults whose description has that text.
 ///
 /// A fault can fail several checks, and the seed decides which comes first. So the search goes on until a failure has
 /// the fault's own symptom.
