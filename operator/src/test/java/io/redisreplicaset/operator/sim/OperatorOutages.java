@@ -109,7 +109,10 @@ final class OperatorOutages {
 
     /// No replica is intact afterwards, so only a coordinator can tell that the master has no successor.
     private void stopWithOnlyMasterSaving() {
-        for (NodeProcess process : isOver ? List.<NodeProcess>of() : sim.cluster().processes()) {
+        if (isOver) {
+            return;
+        }
+        for (NodeProcess process : sim.cluster().processes()) {
             if (process.isMaster()) {
                 sim.cluster().delete(process.name());
             } else {
