@@ -6,12 +6,14 @@ import java.net.NoRouteToHostException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.nio.channels.ClosedChannelException;
+import java.nio.channels.UnresolvedAddressException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
@@ -57,13 +59,24 @@ public final class PlainReason {
             case NoSuchFileException _, FileNotFoundException _ -> "No such file or directory";
             case AccessDeniedException _ -> "Permission denied";
             case FileSystemException refused when refused.getReason() != null -> refused.getReason();
-            case UnknownHostException _ -> "Unknown host";
+            case UnknownHostException _, UnresolvedAddressException _ -> "Unknown host";
             case SocketTimeoutException _ -> "Connection timed out";
             case NoRouteToHostException _ -> "No route to host";
             case ClosedChannelException _, EOFException _ -> "Connection closed";
             case SSLException untrusted -> "TLS: " + ofMessage(untrusted);
+            case RuntimeException bug when bug.getMessage() == null && bug.getCause() == null -> ofBug(bug);
             default -> ofMessage(failure);
         };
+    }
+
+    /// Callers log no stack trace, so the class and the line are all that a bug report can have.
+    private static String ofBug(RuntimeException bug) {
+        return "Internal error: " + bug.getClass().getSimpleName()
+                + Stream.of(bug.getStackTrace())
+                        .filter(frame -> frame.getClassName().startsWith("io.redisreplicaset."))
+                        .map(frame -> " at " + frame.getFileName() + ":" + frame.getLineNumber())
+                        .findFirst()
+                        .orElse("");
     }
 
     private static String ofMessage(Throwable failure) {

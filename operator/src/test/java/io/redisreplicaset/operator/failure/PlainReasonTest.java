@@ -1,6 +1,7 @@
 package io.redisreplicaset.operator.failure;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.io.IOException;
 import java.net.ConnectException;
@@ -9,9 +10,11 @@ import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.nio.channels.ClosedChannelException;
+import java.nio.channels.UnresolvedAddressException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
+import java.util.List;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLHandshakeException;
 import org.junit.jupiter.api.Test;
@@ -41,6 +44,7 @@ final class PlainReasonTest {
                 Arguments.of(new IOException("readAddress(..) failed with error(-104)"), "Connection reset by peer"),
                 Arguments.of(new SocketException("Connection reset"), "Connection reset"),
                 Arguments.of(new UnknownHostException("cache-9.nodes"), "Unknown host"),
+                Arguments.of(new ConnectException().initCause(new UnresolvedAddressException()), "Unknown host"),
                 Arguments.of(new ClosedChannelException(), "Connection closed"),
                 Arguments.of(
                         new SSLHandshakeException("PKIX path building failed: sun.security.provider.certpath."
@@ -68,6 +72,13 @@ final class PlainReasonTest {
                 + " Received status: Status(apiVersion=v1, code=403).";
 
         assertThat(PlainReason.of(new IllegalStateException(wrapped))).isEqualTo("pods \"a\" is forbidden");
+    }
+
+    @Test
+    void a_bug_without_a_message_is_described_by_its_class_and_line() {
+        Throwable bug = catchThrowable(() -> PlainReason.of(List.<Throwable>of().getFirst()));
+
+        assertThat(PlainReason.of(bug)).matches("Internal error: NoSuchElementException at PlainReasonTest.java:\\d+");
     }
 
     @Test
