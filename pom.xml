@@ -27,36 +27,37 @@
     <!-- Jars and images are the same bytes when built twice from the same commit. -->
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
 
-    <netty.version>4.2.18.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <josdk.version>5.2.3</josdk.version>
-    <fabric8.version>7.8.0</fabric8.version>
-    <!-- The generator plugin has its own, slower, release line. -->
-    <crd-generator.version>7.5.2</crd-generator.version>
-    <jackson.version>2.22.4</jackson.version>
+    <!-- Version 8 uses Jackson 3, and JOSDK needs Jackson 2. -->
+    <fabric8.version>7.9.1</fabric8.version>
+    <!-- The generator has no patch release for every one of fabric8. -->
+    <crd-generator.version>7.9.0</crd-generator.version>
+    <jackson.version>2.23.1</jackson.version>
     <picocli.version>4.7.7</picocli.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <aws-sdk.version>2.59.7</aws-sdk.version>
-    <azure-blob.version>12.35.0</azure-blob.version>
-    <azure-identity.version>1.18.4</azure-identity.version>
-    <azure-http.version>1.1.3</azure-http.version>
-    <google-auth.version>1.58.0</google-auth.version>
+    <aws-sdk.version>2.61.10</aws-sdk.version>
+    <azure-blob.version>12.37.3</azure-blob.version>
+    <azure-identity.version>1.19.1</azure-identity.version>
+    <azure-http.version>1.4.0</azure-http.version>
+    <google-auth.version>1.61.0</google-auth.version>
     <cron-utils.version>9.2.1</cron-utils.version>
-    <micrometer.version>1.17.2</micrometer.version>
-    <hash4j.version>0.31.0</hash4j.version>
+    <micrometer.version>1.18.1</micrometer.version>
+    <hash4j.version>0.32.0</hash4j.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.6.6</logback.version>
+    <logback.version>1.6.10</logback.version>
     <jspecify.version>1.0.1</jspecify.version>
 
-    <errorprone.version>2.50.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
 
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
-    <archunit.version>1.5.0</archunit.version>
+    <awaitility.version>4.4.1</awaitility.version>
+    <archunit.version>1.5.1</archunit.version>
     <jmh.version>1.37</jmh.version>
     <jedis.version>8.0.2</jedis.version>
-    <lettuce.version>7.7.0.RELEASE</lettuce.version>
+    <lettuce.version>7.9.0.RELEASE</lettuce.version>
 
     <!-- Filled in by JaCoCo; empty where its agent is switched off. -->
     <jacoco.agent/>
@@ -192,23 +193,23 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.8.1</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <!-- Run by config/image/notices and the Dockerfile. -->
           <groupId>org.cyclonedx</groupId>
           <artifactId>cyclonedx-maven-plugin</artifactId>
-          <version>2.9.1</version>
+          <version>2.9.3</version>
           <configuration>
             <projectType>application</projectType>
             <outputFormat>json</outputFormat>
@@ -238,7 +239,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <!-- The collector that both programs use. G1's threads would compete with the other test JVM. -->
             <argLine>@{jacoco.agent} ${test.jit.options} ${test.page.options} -XX:+UseSerialGC ${test.jvm.options} -Drrs.test.fork=${surefire.forkNumber}</argLine>
@@ -258,7 +259,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <!-- These JVMs mostly wait for other processes, and C2 would take half of their CPU time. -->
             <argLine>-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=5 -XX:ReservedCodeCacheSize=240m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote ${test.page.options} -XX:+UseSerialGC ${test.jvm.options} -Drrs.test.fork=${surefire.forkNumber}</argLine>
@@ -280,7 +281,7 @@
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
+          <version>3.12.0</version>
           <configuration>
             <java>
               <includes>
@@ -306,7 +307,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.7.0</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <goals>
@@ -315,7 +316,7 @@
             <configuration>
               <rules>
                 <requireMavenVersion>
-                  <version>[3.6.3,)</version>
+                  <version>[3.10.0,)</version>
                 </requireMavenVersion>
                 <bannedDependencies>
                   <excludes>
@@ -402,7 +403,7 @@
           <plugin>
             <groupId>org.jacoco</groupId>
             <artifactId>jacoco-maven-plugin</artifactId>
-            <version>0.8.15</version>
+            <version>0.8.16</version>
             <executions>
               <execution>
                 <goals>

@@ -41,7 +41,7 @@
     <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>generator-annotations</artifactId>
-      <version>7.7.0</version>
+      <version>${crd-generator.version}</version>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.dataformat</groupId>
@@ -188,8 +188,6 @@
     <dependency>
       <groupId>com.fasterxml.jackson.module</groupId>
       <artifactId>jackson-module-jsonSchema</artifactId>
-      <!-- The newest that can be had; the other modules are ahead of it. -->
-      <version>2.22.0</version>
       <scope>test</scope>
     </dependency>
     <!-- Helm as a library: renders the chart in tests, with no helm on the machine. -->

@@ -190,6 +190,7 @@ final class ClientLibrariesIT {
     }
 
     @Test
+    @SuppressWarnings("deprecation") // Applications use this cache, and Lettuce has no other.
     void the_lettuce_client_side_cache_is_invalidated_by_another_client() throws IOException {
         Map<String, String> cache = new ConcurrentHashMap<>();
         try (Server node = Program.NODE.start(directory, "node");

@@ -28,6 +28,7 @@ import io.lettuce.core.XGroupCreateArgs;
 import io.lettuce.core.XReadArgs;
 import io.lettuce.core.XReadArgs.StreamOffset;
 import io.lettuce.core.ZPopArgs;
+import io.lettuce.core.ZRange;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.api.sync.RedisCommands;
 import io.lettuce.core.protocol.ProtocolVersion;
@@ -137,8 +138,8 @@ final class LettuceTourIT {
                 .containsExactly(ScoredValue.just(1, "a"), ScoredValue.just(2.5, "b"));
         assertThat(commands.zincrby("ranking", 0.25, "b")).isEqualTo(2.75);
         assertThat(commands.zmscore("ranking", "a", "none")).containsExactly(1.0, null);
-        assertThat(commands.zrangebyscore(
-                        "ranking", Range.from(Range.Boundary.excluding(1), Range.Boundary.unbounded())))
+        assertThat(commands.zrange(
+                        "ranking", ZRange.byScore(Range.from(Range.Boundary.excluding(1), Range.Boundary.unbounded()))))
                 .containsExactly("b", "c");
         assertThat(commands.zmpop(ZPopArgs.Builder.min(), "ranking"))
                 .isEqualTo(KeyValue.just("ranking", ScoredValue.just(1, "a")));

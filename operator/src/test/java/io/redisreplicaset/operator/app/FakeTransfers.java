@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.ContainerStatusBuilder;
 import io.fabric8.kubernetes.api.model.KeyToPath;
+import io.fabric8.kubernetes.api.model.KeyToPathBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -101,7 +102,7 @@ record FakeTransfers(KubernetesClient client, String namespace, Path directory) 
     /// @param items the keys to mount; empty mounts all keys
     private static void mount(Secret secret, List<KeyToPath> items, Path mountDirectory) throws IOException {
         List<KeyToPath> all = secret.getData().keySet().stream()
-                .map(key -> new KeyToPath(key, null, key))
+                .map(key -> new KeyToPathBuilder().withKey(key).withPath(key).build())
                 .toList();
         for (KeyToPath item : items.isEmpty() ? all : items) {
             Files.write(
