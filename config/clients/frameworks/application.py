@@ -12,8 +12,6 @@ replaces a client's default timeout of a few seconds.
 The programs log at the level of warnings, so any line of their output is a warning or an error.
 """
 
-from __future__ import annotations
-
 import os
 import signal
 import subprocess

@@ -1,7 +1,5 @@
 """Decides what became of an acknowledged job, from what the application reported and what the master stores."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from enum import Enum

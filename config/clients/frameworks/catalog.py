@@ -1,7 +1,5 @@
 """The frameworks, and how each one is installed and started. The files beside the programs pin the versions."""
 
-from __future__ import annotations
-
 import os
 import runpy
 import subprocess

@@ -1,7 +1,5 @@
 """A Quorum set of three under `rrs local`, and the two ways to change its master."""
 
-from __future__ import annotations
-
 import json
 import os
 import signal

@@ -4,8 +4,6 @@ The master replicates BLPOP and BRPOP as LPOP and RPOP, which do not name the el
 stream, so replaying it on a snapshot of the list gives the element.
 """
 
-from __future__ import annotations
-
 import re
 from collections import deque
 from collections.abc import Iterable, Iterator, Mapping, Sequence

@@ -1,7 +1,5 @@
 """The rules of each phase, and a framework's row of the result table."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
