@@ -2,7 +2,7 @@
 #
 #   docker build --target node --tag registry.example.com/team/redisreplicaset-node:0.5.0-SNAPSHOT .
 #   docker build --target operator --tag registry.example.com/team/redisreplicaset-operator:0.5.0-SNAPSHOT .
-ARG MAVEN_IMAGE=docker.io/library/maven:3.9-eclipse-temurin-25
+ARG MAVEN_IMAGE=docker.io/library/maven:3.10-eclipse-temurin-25
 ARG JRE_IMAGE=docker.io/library/eclipse-temurin:25-jre
 
 FROM ${MAVEN_IMAGE} AS compile

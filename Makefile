@@ -44,7 +44,7 @@ toolchain: ## Fetch the JDK, Maven and Python if they are missing; the other tar
 .PHONY: build
 build: toolchain ## Build both modules and the two launchers, without tests.
 	@$(MVN) -q package $(SKIP_TESTS)
-	@if config/toolchain/fetch --check python; then \
+	@if python3 -c 'import sys; sys.exit(sys.version_info < (3, 10))' 2>/dev/null; then \
 	  config/image/aot "$$(config/jdk25)" "$(CURDIR)/datanode/target/dist/lib" rrs-node config/image/training/rrs-node && \
 	  { config/image/aot "$$(config/jdk25)" "$(CURDIR)/operator/target/dist/lib" rrs config/image/training/rrs || \
 	    echo 'rrs gets no AOT cache, and starts more slowly.'; }; \

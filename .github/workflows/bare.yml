@@ -18,6 +18,9 @@ jobs:
       - run: apt-get update && apt-get install -y --no-install-recommends make curl ca-certificates
       - uses: actions/checkout@v5
       - run: config/test/first-run
+      - uses: actions/setup-python@v6
+        with:
+          python-version-file: .python-version
       - run: make test
   macos:
     runs-on: macos-15

@@ -3,11 +3,8 @@
 import statistics
 import sys
 from collections.abc import Callable, Iterable, Sequence
-from typing import TypeVar
 
 from resp import Connection, Refused
-
-Subject = TypeVar("Subject")
 
 
 def ask(link: Connection, *words: object) -> object:
@@ -23,7 +20,7 @@ def print_heading(title: str, peers: Iterable[str], ratios: Iterable[str] = ("ra
     print("| " + " | ".join(cells) + " |\n" + "|---" * len(cells) + "|")
 
 
-def medians(subjects: Sequence[Subject], seconds: Callable[[Subject], float], rounds: int) -> list[float]:
+def medians[Subject](subjects: Sequence[Subject], seconds: Callable[[Subject], float], rounds: int) -> list[float]:
     """Measures the subjects in turn, and returns each one's median."""
     samples = [[seconds(subject) for subject in subjects] for _ in range(rounds)]
     return [statistics.median(column) for column in zip(*samples, strict=True)]
@@ -35,7 +32,9 @@ def print_costs(title: str, seconds: Sequence[float], references: Iterable[float
     print("| " + " | ".join([title, *(f"{cost * 1000:,.1f}" for cost in seconds), *ratios]) + " |", flush=True)
 
 
-def print_row(title: str, subjects: Sequence[Subject], seconds: Callable[[Subject], float], rounds: int) -> None:
+def print_row[Subject](
+    title: str, subjects: Sequence[Subject], seconds: Callable[[Subject], float], rounds: int
+) -> None:
     """Prints the medians and the ratio to the fastest peer. The data node must be the first subject."""
     costs = medians(subjects, seconds, rounds)
     print_costs(title, costs, [min(costs[1:])])

@@ -3,12 +3,11 @@
 import io
 import socket
 from collections.abc import Callable, Iterable, Sequence
-from typing import Any, TypeVar
+from typing import Any, Self
 
 from .ports import HOST
 
 Request = Iterable[object]
-Self = TypeVar("Self", bound="Connection")
 
 
 class Refused(Exception):
@@ -39,7 +38,7 @@ class Connection:
         self.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         self.replies = io.BufferedReader(self.socket.makefile("rb", 0), buffer_bytes)
 
-    def __enter__(self: Self) -> Self:
+    def __enter__(self) -> Self:
         return self
 
     def __exit__(self, *_: object) -> None:

@@ -1,7 +1,5 @@
 """What is checked in cutover.pml. Each mutation and witness has the limits of a search that must find no violation."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from .verifier import Exhausted, Result, Violated

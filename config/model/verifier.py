@@ -1,7 +1,5 @@
 """Compiles a Promela model with spin, and runs its verifier."""
 
-from __future__ import annotations
-
 import re
 import shutil
 import subprocess

@@ -1,7 +1,5 @@
 """Writes the timeline and the pods' logs, and matches each incident to its cause as it arrives."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import threading

@@ -1,7 +1,5 @@
 """Samples each process's memory, threads, file descriptors and disk use from /proc, into samples.csv."""
 
-from __future__ import annotations
-
 import os
 import stat
 import threading

@@ -1,7 +1,5 @@
 """Kubernetes objects of one kind, kept current by a watch. Unlike polling, it sees the exit code of a deleted pod."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 import threading

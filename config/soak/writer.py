@@ -1,7 +1,5 @@
 """Sends the ledger's numbered writes through the Service, and remembers which were acknowledged."""
 
-from __future__ import annotations
-
 import threading
 import time
 from collections.abc import Callable

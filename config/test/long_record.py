@@ -3,8 +3,6 @@
 The record is a committed file, so it reaches other clones and the workflow that publishes a tag.
 """
 
-from __future__ import annotations
-
 import hashlib
 import json
 import subprocess

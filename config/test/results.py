@@ -1,7 +1,5 @@
 """Reads the JUnit XML reports of each tier, and decides whether a run passed."""
 
-from __future__ import annotations
-
 import xml.etree.ElementTree as xml
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """Finds the JUnit classes of each tier, and applies the filters MODULE and TEST to them."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass, replace

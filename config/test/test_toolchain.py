@@ -164,12 +164,19 @@ class DownloadTest(OnBareMachine):
             shutil.rmtree(home)
 
     def test_an_old_maven_is_replaced_even_if_it_first_needs_the_fetched_jdk(self) -> None:
-        write_program(self.bin / "mvn", '[ -x "$JAVA_HOME/bin/java" ] && echo "Apache Maven 3.5.4"')
+        write_program(self.bin / "mvn", '[ -x "$JAVA_HOME/bin/java" ] && echo "Apache Maven 3.9.16"')
         write_jdk(self.home / "jdk")
-        write_program(self.home / "maven/bin/mvn", 'echo "Apache Maven 3.9.16"')
+        write_program(self.home / "maven/bin/mvn", 'echo "Apache Maven 3.10.3"')
         self.offer("jdk", "Linux-x86_64")
         self.offer("maven", "any")
         self.expect(0, "toolchain/fetch jdk maven")
+        self.assertTrue((self.cache / "bin/mvn").exists())
+
+    def test_maven_is_downloaded_on_a_machine_with_micromamba(self) -> None:
+        write_program(self.bin / "micromamba", "exit 1")
+        write_program(self.home / "maven/bin/mvn")
+        self.offer("maven", "any")
+        self.expect(0, "toolchain/fetch maven")
         self.assertTrue((self.cache / "bin/mvn").exists())
 
     def test_a_platform_without_a_download_is_named(self) -> None:
@@ -199,9 +206,9 @@ class ToolsTest(OnBareMachine):
         self.expect(1, "./launcher")
         self.assertEqual(self.expect(0, "./launcher", PATH=path), f"{self.home.resolve()}/elsewhere\n")
 
-    def test_maven_counts_as_present_from_3_6_3_on(self) -> None:
-        too_old = ("2.2.1", "3.0.5", "3.5.4", "3.6.0", "3.6.2")
-        for version in (*too_old, "3.6.3", "3.8.1", "3.10.0", "4.0.0-rc-4"):
+    def test_maven_counts_as_present_from_3_10_on(self) -> None:
+        too_old = ("2.2.1", "3.0.5", "3.1.1", "3.6.3", "3.9.16")
+        for version in (*too_old, "3.10.0", "3.11.1", "4.0.0-rc-4"):
             with self.subTest(version):
                 write_program(self.bin / "mvn", f"printf '\\033[1mApache Maven {version}\\033[m\\nJava version: 25'")
                 self.expect(int(version in too_old), "toolchain/fetch --check maven")
@@ -216,6 +223,11 @@ class ToolsTest(OnBareMachine):
         write_program(self.bin / "python3")
         self.assertIn("redis shellcheck", self.expect(0, "toolchain/packages --for-tests"))
 
+    def test_an_old_python_is_named_instead_of_installed_again(self) -> None:
+        write_program(self.bin / "apt-get")
+        write_program(self.bin / "python3", '[ "$1" = --version ] && echo "Python 3.12.3"')
+        self.assertRegex(self.expect(1, "toolchain/packages --for-tests"), "got Python 3.12.3.*micromamba")
+
     def test_root_gets_the_packages_installed(self) -> None:
         write_program(self.bin / "id", "echo 0")
         write_program(self.bin / "apt-get", 'case $* in install*python3) ln -s id "$HOME/bin/python3" ;; esac')
@@ -229,8 +241,8 @@ class ToolsTest(OnBareMachine):
     def test_an_installation_by_micromamba_excludes_a_concurrent_one(self) -> None:
         (self.bin / "flock").symlink_to(shutil.which("flock"))
         require_lock = f'mkdir -p "$7/bin"; flock -n "{self.cache}/lock" id && exit 1'
-        write_program(self.bin / "micromamba", f'{require_lock}; ln -s "$HOME/bin/id" "$7/bin/mvn"')
-        self.expect(0, "toolchain/fetch maven")
+        write_program(self.bin / "micromamba", f'{require_lock}; ln -s "$HOME/bin/id" "$7/bin/python3"')
+        self.expect(0, "toolchain/fetch python")
 
     def test_an_unknown_tool_is_refused(self) -> None:
         for script in ("fetch", "download", "packages"):

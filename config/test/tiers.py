@@ -1,7 +1,5 @@
 """Runs each tier of tests, and leaves its JUnit XML reports in target/test-results/TIER."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import subprocess

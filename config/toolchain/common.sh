@@ -13,9 +13,9 @@ fail() {
 
 [[ $cache == /* ]] || fail "RRS_TOOLCHAIN_HOME: expected an absolute path, got '$cache'"
 
-# Whether Maven reports a version before 3.6.3, the minimum in pom.xml. It reports none on a machine without a JDK.
+# Whether Maven reports a version before 3.10, the minimum in pom.xml. It reports none on a machine without a JDK.
 is_maven_too_old() {
-  local version too_old='Apache Maven ([0-2]\.|3\.[0-5]\.|3\.6\.[0-2])'
+  local version too_old='Apache Maven ([0-2]|3\.[0-9])\.'
   version=$(JAVA_HOME=$("$here/../jdk25") mvn --batch-mode --version </dev/null)
   [[ $version =~ $too_old ]]
 }
@@ -26,7 +26,7 @@ is_present() {
   case $1 in
     jdk) "$here/../jdk25" ;;
     maven) type -P mvn && ! is_maven_too_old ;;
-    python) python3 -c 'import sys; sys.exit(sys.version_info < (3, 10))' ;;
+    python) python3 -c 'import sys; sys.exit(sys.version_info < (3, 15))' ;;
     venv) python3 -c 'import ensurepip, venv' ;;
     redis) type -P redis-server && type -P redis-cli ;;
     *) type -P "$1" ;;

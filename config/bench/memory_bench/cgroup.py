@@ -27,7 +27,7 @@ class Cgroup:
     path: Path
 
     @staticmethod
-    def of_process(pid: int | str, controller: str = "memory") -> "Cgroup":
+    def of_process(pid: int | str, controller: str = "memory") -> Cgroup:
         for line in Path(f"/proc/{pid}/cgroup").read_text().splitlines():
             _, controllers, path = line.split(":", 2)
             if ("" if IS_V2 else controller) in controllers.split(","):
@@ -35,7 +35,7 @@ class Cgroup:
         raise Failure(f"process {pid} has no {controller} cgroup")
 
     @staticmethod
-    def create(name: str, controllers: tuple[str, ...] = ("memory",)) -> "Cgroup":
+    def create(name: str, controllers: tuple[str, ...] = ("memory",)) -> Cgroup:
         """Creates it below the caller's cgroup. v1 takes one controller; v2 needs an ancestor that delegates all."""
         parent = Cgroup.of_process("self", controllers[0]).path
         while IS_V2 and (off := set(controllers) - set((parent / "cgroup.subtree_control").read_text().split())):
@@ -46,7 +46,7 @@ class Cgroup:
         return Cgroup(parent / name)
 
     @staticmethod
-    def create_limited(name: str, limit: int, millicores: int | None, cleanup: contextlib.ExitStack) -> list["Cgroup"]:
+    def create_limited(name: str, limit: int, millicores: int | None, cleanup: contextlib.ExitStack) -> list[Cgroup]:
         """Creates the cgroups that one server must join. The first has the memory limit."""
         controllers = ("memory", "cpu") if millicores else ("memory",)
         cgroups = []

@@ -68,7 +68,7 @@ class Deployment(abc.ABC):
         """Describes each exit other than a clean one during `restart`."""
 
     @contextlib.contextmanager
-    def running(self) -> Iterator["Deployment"]:
+    def running(self) -> Iterator[Deployment]:
         """Raises Failure at the end if any data node was OOM-killed or exited."""
         with self.cleanup:
             stopped = threading.Event()

@@ -22,7 +22,7 @@ class Workers:
         self._threads: list[threading.Thread] = []
         self._failures: list[str] = []
 
-    def __enter__(self) -> "Workers":
+    def __enter__(self) -> Workers:
         return self
 
     def __exit__(self, error_type: object, *_: object) -> None:

@@ -30,7 +30,7 @@ def require(program: str, package: str) -> str:
 
 def build_xstate_library(library: Path) -> None:
     source = Path(__file__).with_name("xstate.c")
-    flags = ["-O2", "-Wall", "-Wextra", "-Werror", "-shared", "-fPIC", "-Wl,-z,now"]
+    flags = ["-std=c23", "-O2", "-Wall", "-Wextra", "-Werror", "-shared", "-fPIC", "-Wl,-z,now"]
     subprocess.check_call([require("gcc", "gcc"), *flags, "-o", library, source])
 
 

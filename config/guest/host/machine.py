@@ -11,7 +11,7 @@ from collections.abc import Callable
 from contextlib import suppress
 from functools import partial
 from pathlib import Path
-from typing import ParamSpec, TypeVar, cast
+from typing import cast
 
 from guest.protocol import CALL_FILE, CUT_POWER, DISKS, RESULT_FILE, Failure
 
@@ -19,9 +19,6 @@ from . import initramfs
 from .installation import KERNEL, build_xstate_library, require
 
 PROCESSOR_FIELD = 36  # field 39 of /proc/PID/stat, counted from the one after the name
-
-Arguments = ParamSpec("Arguments")
-Result = TypeVar("Result")
 
 
 class Machine:
@@ -37,7 +34,9 @@ class Machine:
         self._output = output
         self._xstate_library = scratch / "xstate.so"
 
-    def boot(self, function: Callable[Arguments, Result], *args: Arguments.args, **kwargs: Arguments.kwargs) -> Result:
+    def boot[**Arguments, Result](
+        self, function: Callable[Arguments, Result], *args: Arguments.args, **kwargs: Arguments.kwargs
+    ) -> Result:
         """Calls a module-level function in a new guest, and cuts the power as soon as it returns."""
         call, result = self._output / CALL_FILE, self._output / RESULT_FILE
         call.write_bytes(pickle.dumps((random.getrandbits(64), partial(function, *args, **kwargs))))

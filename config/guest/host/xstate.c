@@ -17,7 +17,7 @@ static long (*libc_ptrace)(enum __ptrace_request, ...);
 static char area[1 << 16];
 static struct iovec whole = {area, 0};
 
-__attribute__((constructor)) static void find_libc_ptrace(void) {
+[[gnu::constructor]] static void find_libc_ptrace() {
     libc_ptrace = dlsym(RTLD_NEXT, "ptrace");
 }
 
@@ -36,7 +36,7 @@ static long set_xstate(pid_t pid, const struct iovec *given) {
 
 long ptrace(enum __ptrace_request request, ...) {
     va_list arguments;
-    va_start(arguments, request);
+    va_start(arguments);
     pid_t pid = va_arg(arguments, pid_t);
     void *address = va_arg(arguments, void *);
     void *data = va_arg(arguments, void *);

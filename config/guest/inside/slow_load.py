@@ -31,7 +31,7 @@ class Trial(ExitStack):
         self._master, self._port, self._tls = master, port, tls
         self._peak_socket_bytes = 0
 
-    def survive(self, loads: Sequence[Callable[["Trial"], None]]) -> None:
+    def survive(self, loads: Sequence[Callable[[Trial], None]]) -> None:
         # A large machine's limit for all sockets, in pages. The guest's default is below the cgroup's limit.
         Path("/proc/sys/net/ipv4/tcp_mem").write_text("400000 500000 600000")
         # Send buffers start as large as those of connections that have been busy.

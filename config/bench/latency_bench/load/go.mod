@@ -1,5 +1,5 @@
 module redisreplicaset.io/latency-load
 
-go 1.25.0
+go 1.27.0
 
 require github.com/HdrHistogram/hdrhistogram-go v1.4.0
