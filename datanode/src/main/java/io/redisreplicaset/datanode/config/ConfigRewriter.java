@@ -64,9 +64,9 @@ public final class ConfigRewriter {
 
     /// Replaces the `user` lines of a config file.
     ///
-    /// @param users one line per ACL user
-    public static List<String> withUsers(List<String> lines, List<String> users) {
-        return replace(lines, ConfigText.Line::isUser, users);
+    /// @param userLines one line per ACL user
+    public static List<String> withUsers(List<String> lines, List<String> userLines) {
+        return replace(lines, ConfigText.Line::isUser, userLines);
     }
 
     /// Replaces the lines of one directive with its current value.

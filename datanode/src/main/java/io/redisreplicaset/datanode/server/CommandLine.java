@@ -17,7 +17,7 @@ import java.util.Optional;
 /// The parsed command line, in redis-server's syntax: `[redis.conf | -] [--directive value …]`.
 ///
 /// @param file the config file; empty if there is none or the config came from standard input
-/// @param users the `user` directives
+/// @param users the directives that define ACL users
 /// @param renamedCommands see [SettingsBuilder#renamedCommands]
 /// @param warnings warnings about the settings, to be logged
 /// @param sentinel the `sentinel` directives; empty on a data node

@@ -6,7 +6,6 @@ import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.ReplicaSetTlsMode;
 import io.redisreplicaset.datanode.config.Settings;
 import java.util.List;
-import java.util.Objects;
 
 /// A copy of the `tls-…` settings that any thread may read.
 public final class TlsOptions {
@@ -60,6 +59,6 @@ public final class TlsOptions {
 
     @Override
     public int hashCode() {
-        return Objects.hash(values());
+        return values().hashCode();
     }
 }

@@ -164,7 +164,7 @@ final class MemberCommandsIT {
         while (words.size() < count) {
             words.add("1");
         }
-        return words;
+        return List.copyOf(words);
     }
 
     private static List<String> words(String line) {

@@ -147,6 +147,6 @@ final class BaseVerifier {
             }
         }
         report.expired(suspects.size() - confirmed.size());
-        return confirmed;
+        return List.copyOf(confirmed);
     }
 }

@@ -98,6 +98,6 @@ public final class RestoreReport {
         if (refusalAt >= 0) {
             events.add(Action.emit(Reason.RESTORE_REFUSED, next.message().substring(refusalAt)));
         }
-        return events;
+        return List.copyOf(events);
     }
 }

@@ -41,7 +41,7 @@ final class ShardedStatusText {
         addTable(lines, SHARDS, status.shards(), ShardedStatusText::row);
         addTable(lines, MIGRATIONS, status.migrations(), migration -> row(set, migration));
         addExternal(lines, set);
-        return lines;
+        return List.copyOf(lines);
     }
 
     private static void addExternal(List<String> lines, RedisShardedSet set) {

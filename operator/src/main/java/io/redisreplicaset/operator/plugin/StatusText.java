@@ -69,7 +69,7 @@ final class StatusText {
             lines.add("");
             lines.addAll(notes);
         }
-        return lines;
+        return List.copyOf(lines);
     }
 
     /// Leaves out a download that the set has yet to load.
@@ -84,7 +84,7 @@ final class StatusText {
             lines.add("Warning: " + origin.warning());
         }
         origin.leftBehind().forEach(entry -> lines.add("Left behind: " + entry));
-        return lines;
+        return List.copyOf(lines);
     }
 
     static List<String> restoreTests(SetStatus status) {

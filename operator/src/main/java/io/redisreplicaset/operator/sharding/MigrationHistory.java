@@ -48,7 +48,7 @@ final class MigrationHistory {
         if (before.epoch() == report.epoch() && !before.conflict().equals(report.conflict())) {
             report.conflict().ifPresent(text -> events.add(conflict(text)));
         }
-        return events;
+        return List.copyOf(events);
     }
 
     private static ShardingAction.Emit conflict(String text) {

@@ -67,16 +67,18 @@ final class TimelineOutlineTest {
             String parent = id;
             long length = 10_000;
             int fault = random.nextInt(150);
-            if (fault == 0) {
-                id = id(number);
-                offset -= random.nextInt(100);
-            } else if (fault == 1) {
-                offset += 500;
-                millis += 60_000;
-            } else if (fault == 2) {
-                length = 3_600_000;
-            } else if (fault == 3) {
-                millis -= 3_600_000;
+            switch (fault) {
+                case 0 -> {
+                    id = id(number);
+                    offset -= random.nextInt(100);
+                }
+                case 1 -> {
+                    offset += 500;
+                    millis += 60_000;
+                }
+                case 2 -> length = 3_600_000;
+                case 3 -> millis -= 3_600_000;
+                default -> {}
             }
             Optional<Window> times =
                     Optional.of(new Window(millis, millis + length)).filter(_ -> fault != 4);

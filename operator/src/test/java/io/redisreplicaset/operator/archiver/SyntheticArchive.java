@@ -263,7 +263,7 @@ final class SyntheticArchive implements Store {
             names.add(subdirectory.substring(directory.length(), subdirectory.length() - 1));
             index = series.firstFrom(subdirectory + Character.MAX_VALUE);
         }
-        return names;
+        return List.copyOf(names);
     }
 
     @Override

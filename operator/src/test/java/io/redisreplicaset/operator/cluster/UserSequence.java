@@ -139,7 +139,7 @@ final class UserSequence {
         if (model.standbysOf(name).isEmpty()) {
             all.add(new UserOperation.Delete(name));
         }
-        return all;
+        return List.copyOf(all);
     }
 
     private List<UserOperation> ofPrimary(String name, ExpectedSet set) {

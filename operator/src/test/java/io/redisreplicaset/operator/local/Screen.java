@@ -41,20 +41,21 @@ final class Screen extends OutputStream {
         int at = 0;
         while (at < text.length()) {
             char next = text.charAt(at);
-            if (next == '\u001b') {
-                int end = at + 2;
-                while (!Character.isLetter(text.charAt(end))) {
-                    end++;
+            switch (next) {
+                case '\u001b' -> {
+                    int end = at + 2;
+                    while (!Character.isLetter(text.charAt(end))) {
+                        end++;
+                    }
+                    escape(text.substring(at + 2, end), text.charAt(end));
+                    at = end;
                 }
-                escape(text.substring(at + 2, end), text.charAt(end));
-                at = end;
-            } else if (next == '\n') {
-                column = 0;
-                down();
-            } else if (next == '\r') {
-                column = 0;
-            } else {
-                put(next);
+                case '\n' -> {
+                    column = 0;
+                    down();
+                }
+                case '\r' -> column = 0;
+                default -> put(next);
             }
             at++;
         }

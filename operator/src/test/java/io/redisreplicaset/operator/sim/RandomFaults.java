@@ -175,14 +175,11 @@ final class RandomFaults implements Faults {
         }
         sim.trace().add(process.name(), kind.name());
         boolean closes = kind != FaultMix.Kind.VANISH && random.nextInt(4) > 0;
-        if (kind == FaultMix.Kind.ORPHAN) {
-            sim.cluster().orphan(pod);
-        } else if (kind == FaultMix.Kind.DRAIN) {
-            sim.cluster().delete(pod.name());
-        } else if (kind == FaultMix.Kind.LOSE_DISK) {
-            sim.cluster().destroy(pod, closes);
-        } else {
-            sim.cluster().kill(pod, closes);
+        switch (kind) {
+            case ORPHAN -> sim.cluster().orphan(pod);
+            case DRAIN -> sim.cluster().delete(pod.name());
+            case LOSE_DISK -> sim.cluster().destroy(pod, closes);
+            default -> sim.cluster().kill(pod, closes);
         }
     }
 

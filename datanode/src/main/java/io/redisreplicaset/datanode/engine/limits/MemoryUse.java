@@ -107,8 +107,8 @@ public final class MemoryUse {
 
     /// Records the `maxmemory` configured for the whole replica set. An incoming full sync is checked against this
     /// value, even if CONFIG SET has lowered `maxmemory` on this node.
-    public void configuredMaxMemory(long maxMemory) {
-        configuredMaxMemory = OptionalLong.of(maxMemory);
+    public void configuredMaxMemory(long bytes) {
+        configuredMaxMemory = OptionalLong.of(bytes);
     }
 
     public BufferLimits bufferLimits() {

@@ -12,7 +12,7 @@ import java.util.Optional;
 /// `docs/development/node-protocol.md`.
 ///
 /// @param token identifies the connection settings that the node was given; empty if none
-/// @param cutover the progress of moving writes from that server to this replica set, in lower case; or `none`
+/// @param cutover the progress of moving writes from that server to this replica set, in lower case; or "none"
 /// @param cutoverKind `safe` if that server is closed for writes, `unfenced` if not; empty if no move was requested
 /// @param mayFailBack whether the set has yielded, and can follow its successor by partial resync
 /// @param commitObstacle why the set could not commit a change of stage now

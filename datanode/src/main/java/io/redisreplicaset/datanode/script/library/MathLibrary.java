@@ -118,9 +118,7 @@ final class MathLibrary {
     private LuaValue[] random(Call call) {
         double drawn = draw();
         return switch (call.count()) {
-            case 0 -> {
-                yield Call.result(drawn);
-            }
+            case 0 -> Call.result(drawn);
             case 1 -> {
                 int max = (int) call.integer(1);
                 if (max < 1) {

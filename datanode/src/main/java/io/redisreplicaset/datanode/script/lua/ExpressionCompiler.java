@@ -45,9 +45,7 @@ final class ExpressionCompiler {
     /// Compiles the expression into the next free register and reserves it.
     int next(Expression expression) {
         return switch (expression) {
-            case Suffixed value -> {
-                yield calls.value(value);
-            }
+            case Suffixed value -> calls.value(value);
             case Chain chain -> {
                 int target = out.reserve(1);
                 int mark = out.free();
@@ -60,9 +58,7 @@ final class ExpressionCompiler {
                 table(fields, target);
                 yield target;
             }
-            case Ast.Enclosed(var inner) -> {
-                yield next(inner);
-            }
+            case Ast.Enclosed(var inner) -> next(inner);
             default -> {
                 int target = out.reserve(1);
                 into(expression, target);

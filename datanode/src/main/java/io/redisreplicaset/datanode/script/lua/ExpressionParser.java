@@ -175,12 +175,8 @@ final class ExpressionParser {
     private List<Expression> arguments() {
         int line = lexer.line();
         return switch (lexer.token()) {
-            case STRING -> {
-                yield List.of(constant(lexer.text()));
-            }
-            case OPEN_CURLY -> {
-                yield List.of(table());
-            }
+            case STRING -> List.of(constant(lexer.text()));
+            case OPEN_CURLY -> List.of(table());
             case OPEN_ROUND -> {
                 if (line != lexer.lineBefore()) {
                     throw lexer.error("ambiguous syntax (function call x new statement)");

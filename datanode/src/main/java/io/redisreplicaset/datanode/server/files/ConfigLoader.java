@@ -115,7 +115,7 @@ public final class ConfigLoader {
                 }
             }
         }
-        return found;
+        return List.copyOf(found);
     }
 
     private static boolean nameMatches(Path pattern, Path entry) {

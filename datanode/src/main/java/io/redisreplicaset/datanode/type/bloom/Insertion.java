@@ -100,7 +100,7 @@ final class Insertion {
             uncovered -= next.get().capacity();
             next = next.get().next(reader.expansion());
         }
-        return growth;
+        return List.copyOf(growth);
     }
 
     private List<Outcome> apply() {

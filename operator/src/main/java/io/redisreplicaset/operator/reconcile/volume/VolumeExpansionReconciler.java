@@ -68,7 +68,7 @@ public final class VolumeExpansionReconciler {
             // 0 would mean no limit.
             size.ifPresent(bytes -> limits.put(node, Math.max(1, bytes)));
         }
-        return limits;
+        return Map.copyOf(limits);
     }
 
     /// Updates the existing PVCs and executes the [PvcRepairs]. Thread-safe.

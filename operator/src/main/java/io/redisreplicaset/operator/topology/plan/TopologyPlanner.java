@@ -167,7 +167,7 @@ public final class TopologyPlanner {
                     node.name() + " is configured to replicate from " + upstream,
                     node.name()));
         }
-        return actions;
+        return List.copyOf(actions);
     }
 
     /// Whether the replica's link will deliver the master's marker. `FOLLOW` would reopen that link, and so abort a
@@ -238,7 +238,7 @@ public final class TopologyPlanner {
                         Reason.NODE_DELETED, "Deleting node " + node.name() + ": scaled away", node.name()));
             }
         }
-        return actions;
+        return List.copyOf(actions);
     }
 
     /// Requests a re-election of the current master if a data node voted in a later election that was then aborted.

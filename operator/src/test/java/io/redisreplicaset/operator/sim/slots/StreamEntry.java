@@ -57,7 +57,7 @@ final class StreamEntry {
         for (StreamEntry entry = this; entry != null; entry = entry.parent) {
             path.add(entry);
             if (entry.equals(earlier)) {
-                return path;
+                return List.copyOf(path);
             }
         }
         return List.of();

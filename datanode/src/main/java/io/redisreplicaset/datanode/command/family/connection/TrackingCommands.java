@@ -118,7 +118,7 @@ final class TrackingCommands {
         if (tracking.isRedirectBroken()) {
             flags.add("broken_redirect");
         }
-        return flags;
+        return List.copyOf(flags);
     }
 
     private static void addWithCaching(List<String> flags, String mode, String caching, Tracking tracking) {

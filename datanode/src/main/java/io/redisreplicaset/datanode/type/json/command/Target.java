@@ -7,6 +7,7 @@ import io.redisreplicaset.datanode.type.json.store.JsonLocation;
 import io.redisreplicaset.datanode.type.json.store.JsonNode;
 import io.redisreplicaset.datanode.type.json.store.NodeArray;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -86,7 +87,7 @@ final class Target {
                 repeated.putIfAbsent(position, new Target(match));
             }
         }
-        return repeated;
+        return Collections.unmodifiableMap(repeated);
     }
 
     /// Changes the size, and returns the new one as a result.

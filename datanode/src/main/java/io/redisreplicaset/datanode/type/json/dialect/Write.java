@@ -62,7 +62,7 @@ record Write(Verb verb, Request request, int keyIndex, JsonPath path, int from, 
             for (int key = 1; key < count; key += MSET_STRIDE) {
                 writes.add(new Write(verb, request, key, JsonPath.parse(request, key + 1), key + 2, key + 3));
             }
-            return writes;
+            return List.copyOf(writes);
         }
         Disagreement.refuseIf(verb == Verb.ARRPOP && count > 3 && request.is(2, "format"), "the FORMAT option");
         boolean hasPath = count > 2 + verb.operands;
