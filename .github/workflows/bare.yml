@@ -18,6 +18,7 @@ jobs:
       - run: apt-get update && apt-get install -y --no-install-recommends make curl ca-certificates
       - uses: actions/checkout@v5
       - run: config/test/first-run
+      - run: apt-get install -y --no-install-recommends libsqlite3-0 # mypy needs it in this Python
       - uses: actions/setup-python@v6
         with:
           python-version-file: .python-version

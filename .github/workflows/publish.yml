@@ -24,6 +24,9 @@ jobs:
             exit 1
           fi
           config/image/push --check
+      - uses: actions/setup-python@v6
+        with:
+          python-version-file: .python-version
       - run: config/test/long-status
   test:
     needs: check

@@ -213,6 +213,11 @@ class ToolsTest(OnBareMachine):
                 write_program(self.bin / "mvn", f"printf '\\033[1mApache Maven {version}\\033[m\\nJava version: 25'")
                 self.expect(int(version in too_old), "toolchain/fetch --check maven")
 
+    def test_an_old_maven_is_recognized_although_it_rejects_the_options_of_the_project(self) -> None:
+        (self.home / ".mvn").mkdir()
+        write_program(self.bin / "mvn", '[ ! -e .mvn ] && echo "Apache Maven 3.8.7"')
+        self.expect(1, "toolchain/fetch --check maven")
+
     def test_a_user_without_root_gets_one_command_for_all_packages(self) -> None:
         write_program(self.bin / "apt-get", ': >"$HOME/ran"')
         output = self.expect(1, "toolchain/packages --for-tests")

@@ -81,10 +81,7 @@ def prepare_environment(java_home: str) -> None:
     os.environ["JAVA_HOME"] = java_home
     # Valkey's directory stays off the PATH, because it also has programs named redis-*.
     os.environ.setdefault("RRS_VALKEY_SERVER", shutil.which("valkey-server") or f"{cache}/valkey/bin/valkey-server")
-    # Lint and build download at the same time, so they must not share partial files.
     options = "--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED"
-    options += " -Daether.connector.resumeDownloads=false"
-    options += " -Djansi.noreset=true"  # or Debian's Maven prints escape codes at its exit
     os.environ["MAVEN_OPTS"] = f"{options} {os.environ.get('MAVEN_OPTS', '')}"
     # API servers and etcd then spend less CPU time on garbage collection.
     os.environ.setdefault("GOGC", "300")

@@ -16,7 +16,8 @@ fail() {
 # Whether Maven reports a version before 3.10, the minimum in pom.xml. It reports none on a machine without a JDK.
 is_maven_too_old() {
   local version too_old='Apache Maven ([0-2]|3\.[0-9])\.'
-  version=$(JAVA_HOME=$("$here/../jdk25") mvn --batch-mode --version </dev/null)
+  # In the checkout, an old Maven would fail on the options in .mvn/maven.config.
+  version=$(cd / && JAVA_HOME=$("$here/../jdk25") mvn --batch-mode --version </dev/null)
   [[ $version =~ $too_old ]]
 }
 

@@ -1,5 +1,5 @@
 name: Set up
-description: Installs the JDK, Python, Node.js, Go and micromamba. The project's scripts install the other tools.
+description: Installs the JDK, Node.js, Go and micromamba. The project's scripts install the other tools.
 runs:
   using: composite
   steps:
@@ -8,9 +8,6 @@ runs:
         distribution: temurin
         java-version-file: .java-version
         cache: maven
-    - uses: actions/setup-python@v6
-      with:
-        python-version-file: .python-version
     - uses: actions/setup-node@v5
       with:
         node-version-file: config/clients/node/package.json

@@ -31,7 +31,9 @@ def require(program: str, package: str) -> str:
 def build_xstate_library(library: Path) -> None:
     source = Path(__file__).with_name("xstate.c")
     flags = ["-std=c23", "-O2", "-Wall", "-Wextra", "-Werror", "-shared", "-fPIC", "-Wl,-z,now"]
-    subprocess.check_call([require("gcc", "gcc"), *flags, "-o", library, source])
+    if not (gcc := shutil.which("gcc", path=CLUSTER_HOME / "gcc/bin") or shutil.which("gcc")):
+        raise MissingTool("GCC 16 not found: install it, or micromamba to get conda-forge's")
+    subprocess.check_call([gcc, *flags, "-o", library, source])
 
 
 def java_home() -> Path:
