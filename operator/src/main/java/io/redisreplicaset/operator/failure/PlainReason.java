@@ -11,6 +11,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.util.Map;
+import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -61,6 +62,8 @@ public final class PlainReason {
             case FileSystemException refused when refused.getReason() != null -> refused.getReason();
             case UnknownHostException _, UnresolvedAddressException _ -> "Unknown host";
             case SocketTimeoutException _ -> "Connection timed out";
+            // The Kubernetes client's own timer, which fires if that of the JDK is late. These are the JDK's words.
+            case TimeoutException late when late.getMessage() == null -> "request timed out";
             case NoRouteToHostException _ -> "No route to host";
             case ClosedChannelException _, EOFException _ -> "Connection closed";
             case SSLException untrusted -> "TLS: " + ofMessage(untrusted);

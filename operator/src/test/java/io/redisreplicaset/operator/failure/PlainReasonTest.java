@@ -3,6 +3,7 @@ package io.redisreplicaset.operator.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
@@ -15,6 +16,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLHandshakeException;
 import org.junit.jupiter.api.Test;
@@ -72,6 +74,13 @@ final class PlainReasonTest {
                 + " Received status: Status(apiVersion=v1, code=403).";
 
         assertThat(PlainReason.of(new IllegalStateException(wrapped))).isEqualTo("pods \"a\" is forbidden");
+    }
+
+    @Test
+    void a_timeout_without_a_message_in_the_kubernetes_client_means_that_the_api_is_unavailable() {
+        Exception failure = new KubernetesClientException((String) null, new TimeoutException());
+
+        assertThat(Obstacle.of(failure)).isEqualTo(new Obstacle(Obstacle.Cause.API_UNAVAILABLE, "request timed out"));
     }
 
     @Test
