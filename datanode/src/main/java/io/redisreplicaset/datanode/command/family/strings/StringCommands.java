@@ -62,6 +62,7 @@ public final class StringCommands {
                 .complexity("O(1)")
                 .deprecated("2.6.12", "SET with NX")
                 .flags(WRITE, DENYOOM, FAST)
+                .readsArgumentsInPlace()
                 .key(KeyUse.CREATES)
                 .largeValue(2)
                 .runs(SetCommand::setNx));
@@ -70,6 +71,7 @@ public final class StringCommands {
                 .complexity("O(1)")
                 .deprecated("2.6.12", "SET with EX")
                 .flags(WRITE, DENYOOM)
+                .readsArgumentsInPlace()
                 .key(KeyUse.OVERWRITES)
                 .largeValue(3)
                 .runs(SetCommand::setEx));
@@ -78,6 +80,7 @@ public final class StringCommands {
                 .complexity("O(1)")
                 .deprecated("2.6.12", "SET with PX")
                 .flags(WRITE, DENYOOM)
+                .readsArgumentsInPlace()
                 .key(KeyUse.OVERWRITES)
                 .largeValue(3)
                 .runs(SetCommand::pSetEx));
@@ -86,6 +89,7 @@ public final class StringCommands {
                 .complexity("O(1)")
                 .deprecated("6.2.0", "SET !GET")
                 .flags(WRITE, DENYOOM, FAST)
+                .readsArgumentsInPlace()
                 .key(KeyUse.READS_AND_UPDATES)
                 .largeValue(2)
                 .runs(StringCommands::getSet));
@@ -141,6 +145,7 @@ public final class StringCommands {
                 .arguments("key offset:integer value")
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM)
+                .readsArgumentsInPlace()
                 .key(KeyUse.UPDATES)
                 .largeValue(3)
                 .runs(StringCommands::setRange));
