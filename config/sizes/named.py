@@ -11,6 +11,7 @@ QUEUE = Data("list", 40_000, 1000)
 CASES = (
     Case("script-move", scripts.move(Data("zset", 200_000, 10)), MODES),
     Case("script-lrange", scripts.read(Data("list", 30_000, 1000))),
+    Case("script-store", scripts.store(Data("string", 1, 18_900_000)), ("quorum",)),
     Case("multi-drain", writes.drain(QUEUE), BOTH),
     Case("multi-set", writes.transaction(Data("string", 25_000, 1000)), MODES),
     Case("multi-small", writes.transaction(Data("string", 150_000, 10)), ("aof",)),

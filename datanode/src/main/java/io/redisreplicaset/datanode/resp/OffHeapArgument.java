@@ -1,6 +1,8 @@
 package io.redisreplicaset.datanode.resp;
 
+import io.redisreplicaset.datanode.buffer.ByteSink;
 import io.redisreplicaset.datanode.buffer.SharedBytes;
+import java.nio.ByteBuffer;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -9,16 +11,45 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param index its position in the request
 /// @param prefixLength how many of its bytes are in the request's buffer
-/// @param content all of its bytes; null if they were discarded for lack of memory
+/// @param content all of its bytes; null if they have moved to `moved`, or were discarded for lack of memory
+/// @param moved wraps an array with all of its bytes; null unless it is [#movedToArray]
 record OffHeapArgument(
-        int index, int length, int prefixLength, @Nullable SharedBytes content) {
+        int index,
+        int length,
+        int prefixLength,
+        @Nullable SharedBytes content,
+        @Nullable ByteBuffer moved) {
+    OffHeapArgument(int index, int length, int prefixLength, @Nullable SharedBytes content) {
+        this(index, length, prefixLength, content, null);
+    }
+
+    boolean isDiscarded() {
+        return content == null && moved == null;
+    }
+
+    ByteBuffer view() {
+        return moved == null ? bytes().asByteBuffer() : moved.duplicate();
+    }
+
+    /// Copies the content to the heap, and releases it.
+    OffHeapArgument movedToArray() {
+        byte[] array = new byte[length];
+        bytes().copyOut(0, array, 0, length);
+        release();
+        return new OffHeapArgument(index, length, prefixLength, null, ByteBuffer.wrap(array));
+    }
+
     SharedBytes bytes() {
         return Objects.requireNonNull(content, "a discarded argument was read");
     }
 
-    /// The part of the argument that is stored only off-heap: everything after its first `prefixLength` bytes.
-    SharedBytes suffix() {
-        return bytes().slice(prefixLength, length - prefixLength);
+    /// Writes the part that is not in the request's buffer: everything after its first `prefixLength` bytes.
+    void writeSuffix(ByteSink sink) {
+        if (moved == null) {
+            sink.append(bytes().slice(prefixLength, length - prefixLength));
+        } else {
+            sink.append(moved.array(), prefixLength, length - prefixLength);
+        }
     }
 
     OffHeapArgument withoutContent() {

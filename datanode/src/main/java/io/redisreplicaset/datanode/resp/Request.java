@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// so that the hot path allocates nothing here.
 ///
 /// A large argument can be [off the heap][#offHeap], and then has no [#offset]. Only commands that declare support for
-/// that see such a request; the others get a copy from [#onHeap].
+/// that see such a request; the others get a copy from [#onHeap]. A script's large arguments [move to
+/// arrays][#moveToArrays] instead, and have no offset either.
 public final class Request {
     /// An argument is truncated to this length when it is converted to a String. This bounds heap usage: a String
     /// can be twice as large as its bytes, and is copied again into error messages.
@@ -76,7 +77,15 @@ public final class Request {
         rawLength = 0;
         argumentBytes = 0;
         isCanonical = false;
-        hasOffHeap = false;
+        forgetOffHeap();
+    }
+
+    /// The list may refer to large arrays.
+    private void forgetOffHeap() {
+        if (hasOffHeap) {
+            hasOffHeap = false;
+            offHeap = List.of();
+        }
     }
 
     void add(int offset, int length) {
@@ -110,6 +119,7 @@ public final class Request {
         ownsBuffer = false;
         count = 0;
         argumentBytes = 0;
+        forgetOffHeap();
     }
 
     /// Number of arguments, the command's name included.
@@ -154,23 +164,35 @@ public final class Request {
 
     /// A copy of the first bytes of an argument.
     public byte[] prefix(int index, int length) {
-        SharedBytes large = offHeap(index);
+        OffHeapArgument large = findOffHeap(index);
         if (large == null) {
             return Arrays.copyOfRange(buffer, offsets[index], offsets[index] + length);
         }
         byte[] copy = new byte[length];
-        large.copyOut(0, copy, 0, length);
+        large.view().get(copy);
         return copy;
+    }
+
+    /// Like [#bytes], but returns an argument's [own array][#moveToArrays] if it has one. It must not be modified.
+    public byte[] array(int index) {
+        OffHeapArgument large = findOffHeap(index);
+        ByteBuffer moved = large == null ? null : large.moved();
+        return moved == null ? bytes(index) : moved.array();
     }
 
     /// Returns a zero-copy view of an argument, on or off the heap.
     public ByteBuffer view(int index) {
-        SharedBytes large = offHeap(index);
-        return large == null ? ByteBuffer.wrap(buffer).slice(offsets[index], lengths[index]) : large.asByteBuffer();
+        OffHeapArgument large = findOffHeap(index);
+        return large == null ? ByteBuffer.wrap(buffer).slice(offsets[index], lengths[index]) : large.view();
     }
 
     public boolean hasOffHeap() {
         return hasOffHeap;
+    }
+
+    /// The index of the first argument that has no [#offset]; [#count] if all have one.
+    public int firstLargeIndex() {
+        return hasOffHeap ? offHeap.getFirst().index() : count;
     }
 
     private List<OffHeapArgument> offHeapArguments() {
@@ -188,15 +210,27 @@ public final class Request {
         return null;
     }
 
-    /// Returns a large argument that has its own off-heap memory; null for one in the query buffer.
+    /// Returns a large argument that has its own off-heap memory; null for one on the heap.
     public @Nullable SharedBytes offHeap(int index) {
         OffHeapArgument argument = findOffHeap(index);
-        return argument == null ? null : argument.bytes();
+        return argument == null || argument.moved() != null ? null : argument.bytes();
+    }
+
+    /// Writes an argument as a bulk string, wherever it is.
+    public void writeArgument(int index, RespWriter out) {
+        OffHeapArgument large = findOffHeap(index);
+        if (large == null) {
+            out.bulk(buffer, offsets[index], lengths[index]);
+        } else if (large.moved() == null) {
+            out.bulk(large.bytes());
+        } else {
+            out.bulk(array(index));
+        }
     }
 
     /// Whether an argument was discarded for lack of memory. Such a request can only be refused.
     public boolean isTruncated() {
-        return hasOffHeap && offHeap.getLast().content() == null;
+        return hasOffHeap && offHeap.getLast().isDiscarded();
     }
 
     /// The length of the RESP array as it arrived.
@@ -215,7 +249,7 @@ public final class Request {
         for (OffHeapArgument argument : offHeapArguments()) {
             int gap = offsets[argument.index()] + argument.prefixLength();
             sink.append(buffer, written, gap - written);
-            sink.append(argument.suffix());
+            argument.writeSuffix(sink);
             written = gap;
         }
         sink.append(buffer, written, rawOffset + rawLength - written);
@@ -248,6 +282,20 @@ public final class Request {
         offsets = copy.offsets;
         lengths = copy.lengths;
         locate(0, copy.rawLength, isCanonical, List.of());
+    }
+
+    /// Moves each off-heap argument to an array of its own, which a Lua string can use without a further copy. The
+    /// request must come straight from a parser.
+    public void moveToArrays() {
+        offHeap.replaceAll(OffHeapArgument::movedToArray); // the parser shares this list
+    }
+
+    private long movedBytes() {
+        long total = 0;
+        for (OffHeapArgument argument : offHeapArguments()) {
+            total += argument.moved() == null ? 0 : argument.length();
+        }
+        return total;
     }
 
     private int bufferedLength(int index) {
@@ -305,7 +353,7 @@ public final class Request {
     /// of copied, so the caller must [#release] the copy.
     public Request detach() {
         Request copy = new Request();
-        copy.begin(ownsBuffer ? buffer : new byte[Math.toIntExact(heapBytes())]);
+        copy.begin(ownsBuffer ? buffer : new byte[Math.toIntExact(bufferedBytes())]);
         copy.ownsBuffer = true;
         int at = 0;
         for (int i = 0; i < count; i++) {
@@ -320,16 +368,17 @@ public final class Request {
         return copy;
     }
 
-    /// Whether [#detach] shares the buffer instead of copying it.
-    public boolean ownsBuffer() {
-        return ownsBuffer;
+    /// The part of [#heapBytes] that [#detach] shares instead of copying.
+    public long sharedHeapBytes() {
+        return ownsBuffer ? heapBytes() : movedBytes();
     }
 
-    /// Bytes that the arguments take in the buffer.
+    /// Bytes that the arguments take on the heap.
     public long heapBytes() {
-        if (!hasOffHeap) {
-            return argumentBytes;
-        }
+        return hasOffHeap ? bufferedBytes() + movedBytes() : argumentBytes;
+    }
+
+    private long bufferedBytes() {
         long total = 0;
         for (int i = 0; i < count; i++) {
             total += bufferedLength(i);

@@ -320,12 +320,7 @@ public final class RespWriter extends RespBuffer {
         }
         array(request.count());
         for (int i = 0; i < request.count(); i++) {
-            SharedBytes large = request.offHeap(i);
-            if (large == null) {
-                bulk(request.buffer(), request.offset(i), request.length(i));
-            } else {
-                bulk(large);
-            }
+            request.writeArgument(i, this);
         }
     }
 

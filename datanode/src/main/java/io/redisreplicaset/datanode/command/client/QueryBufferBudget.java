@@ -86,7 +86,7 @@ public final class QueryBufferBudget {
     ///
     /// @throws ErrorReply if the budget is exhausted
     public Request keep(Request request) {
-        long sharedBytes = request.ownsBuffer() ? request.heapBytes() : 0;
+        long sharedBytes = request.sharedHeapBytes();
         take(sizeOf(request) - sharedBytes);
         takenBytes += sharedBytes;
         return request.detach();

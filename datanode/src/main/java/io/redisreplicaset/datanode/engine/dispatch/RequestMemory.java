@@ -20,6 +20,9 @@ final class RequestMemory {
     /// The heap of an argument's copy, besides its bytes.
     private static final int ARGUMENT_BYTES = 24;
 
+    /// The index of `numkeys` in EVAL, EVALSHA and FCALL.
+    private static final int SCRIPT_KEY_COUNT = 2;
+
     private final Reservations reservations;
     private final Keyspace keyspace;
     private final Propagation propagation;
@@ -48,7 +51,20 @@ final class RequestMemory {
         if (!fits) {
             throw noMemoryFor(request);
         }
-        request.moveToHeap();
+        if (spec.has(CommandFlag.RUNS_SCRIPT)
+                && client.transaction() == null
+                && !client.isUpstream()
+                && isLargeOnlyInArgv(request)) {
+            request.moveToArrays();
+        } else {
+            request.moveToHeap();
+        }
+    }
+
+    /// Whether a script's source, key count and keys are all in the request's buffer.
+    private static boolean isLargeOnlyInArgv(Request request) {
+        int smallCount = request.firstLargeIndex() - (SCRIPT_KEY_COUNT + 1);
+        return smallCount >= 0 && request.isLong(SCRIPT_KEY_COUNT) && request.asLong(SCRIPT_KEY_COUNT) <= smallCount;
     }
 
     /// Checks that a transaction can be read and, as far as its arguments show, can finish.

@@ -108,7 +108,7 @@ final class FunctionList {
         Request request = running.request();
         fields.field("command").array(request.count());
         for (int i = 0; i < request.count(); i++) {
-            reply.bulk(request.buffer(), request.offset(i), request.length(i));
+            request.writeArgument(i, reply);
         }
         fields.integer("duration_ms", running.millis());
         fields.end();

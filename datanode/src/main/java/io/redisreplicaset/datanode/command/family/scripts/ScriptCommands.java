@@ -27,6 +27,8 @@ import io.redisreplicaset.datanode.script.ScriptCode;
 import io.redisreplicaset.datanode.script.ScriptEngine;
 import io.redisreplicaset.datanode.script.ScriptFlag;
 import io.redisreplicaset.datanode.script.ScriptSources.Source;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -207,7 +209,11 @@ public final class ScriptCommands {
     /// Runs a script or function with the request's keys and arguments. `numkeys` must already be validated.
     static void run(Invocation in, ScriptCode code) {
         int firstArgument = FIRST_KEY + (int) in.longArgument(KEY_COUNT);
-        in.node().scripts().run(in, code, in.bytes(FIRST_KEY, firstArgument), in.bytes(firstArgument, in.count()));
+        List<byte[]> arguments = new ArrayList<>(in.count() - firstArgument);
+        for (int i = firstArgument; i < in.count(); i++) {
+            arguments.add(in.request().array(i));
+        }
+        in.node().scripts().run(in, code, in.bytes(FIRST_KEY, firstArgument), arguments);
     }
 
     // ---- Handling the SCRIPT subcommands
