@@ -12,13 +12,10 @@ import org.jspecify.annotations.Nullable;
 /// @param index its position in the request
 /// @param prefixLength how many of its bytes are in the request's buffer
 /// @param content all of its bytes; null if they have moved to `moved`, or were discarded for lack of memory
-/// @param moved wraps an array with all of its bytes; null unless it is [#movedToArray]
+/// @param moved all of its bytes on the heap; null before [#movedToArray]
+@SuppressWarnings("ArrayRecordComponent") // the array field is safe: never modified, and equals() is unused
 record OffHeapArgument(
-        int index,
-        int length,
-        int prefixLength,
-        @Nullable SharedBytes content,
-        @Nullable ByteBuffer moved) {
+        int index, int length, int prefixLength, @Nullable SharedBytes content, byte @Nullable [] moved) {
     OffHeapArgument(int index, int length, int prefixLength, @Nullable SharedBytes content) {
         this(index, length, prefixLength, content, null);
     }
@@ -28,7 +25,7 @@ record OffHeapArgument(
     }
 
     ByteBuffer view() {
-        return moved == null ? bytes().asByteBuffer() : moved.duplicate();
+        return moved == null ? bytes().asByteBuffer() : ByteBuffer.wrap(moved);
     }
 
     /// Copies the content to the heap, and releases it.
@@ -36,7 +33,7 @@ record OffHeapArgument(
         byte[] array = new byte[length];
         bytes().copyOut(0, array, 0, length);
         release();
-        return new OffHeapArgument(index, length, prefixLength, null, ByteBuffer.wrap(array));
+        return new OffHeapArgument(index, length, prefixLength, null, array);
     }
 
     SharedBytes bytes() {
@@ -48,7 +45,7 @@ record OffHeapArgument(
         if (moved == null) {
             sink.append(bytes().slice(prefixLength, length - prefixLength));
         } else {
-            sink.append(moved.array(), prefixLength, length - prefixLength);
+            sink.append(moved, prefixLength, length - prefixLength);
         }
     }
 

@@ -176,8 +176,8 @@ public final class Request {
     /// Like [#bytes], but returns an argument's [own array][#moveToArrays] if it has one. It must not be modified.
     public byte[] array(int index) {
         OffHeapArgument large = findOffHeap(index);
-        ByteBuffer moved = large == null ? null : large.moved();
-        return moved == null ? bytes(index) : moved.array();
+        byte[] moved = large == null ? null : large.moved();
+        return moved == null ? bytes(index) : moved;
     }
 
     /// Returns a zero-copy view of an argument, on or off the heap.
