@@ -106,15 +106,17 @@ public record Credentials(List<X509Certificate> chain, PrivateKey key, List<X509
 
     /// Returns the earliest expiry among the leaf, its intermediates and its CA.
     public Instant notAfter() {
-        Optional<Instant> ofIssuer = authorities.stream()
+        return end(firstToExpire());
+    }
+
+    X509Certificate firstToExpire() {
+        Comparator<X509Certificate> byExpiry = Comparator.comparing(Credentials::end);
+        Optional<X509Certificate> issuer = authorities.stream()
                 .filter(authority -> authority
                         .getSubjectX500Principal()
                         .equals(chain.getLast().getIssuerX500Principal()))
-                .map(Credentials::end)
-                .max(Comparator.naturalOrder());
-        return Stream.concat(chain.stream().map(Credentials::end), ofIssuer.stream())
-                .min(Comparator.naturalOrder())
-                .orElseThrow();
+                .max(byExpiry);
+        return Stream.concat(chain.stream(), issuer.stream()).min(byExpiry).orElseThrow();
     }
 
     boolean servesServers() {

@@ -5,6 +5,7 @@ import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.desired.TlsSetup;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -46,16 +47,25 @@ public record TlsReport(boolean isReady, String reason, String message, Optional
                     + wanted.clientAuth().directive();
             return new TlsReport(false, "Migrating", message, Optional.empty());
         }
-        String message = "The certificate expires at " + given.get().notAfter();
+        String message =
+                nameOfFirstToExpire(given.get()) + " expires at " + given.get().notAfter();
         return now.isAfter(renewalOverdueAt(given.get()))
                 ? warning(true, Reason.CERTIFICATE_EXPIRING, message + ", and was not renewed")
                 : new TlsReport(true, "CertificateInForce", message, Optional.empty());
     }
 
-    /// The time from which a certificate that is still in use shows that its renewal has failed.
-    public static Instant renewalOverdueAt(Credentials certificate) {
-        Duration life = Duration.between(Credentials.begin(certificate.leaf()), certificate.notAfter());
-        return certificate.notAfter().minus(life.dividedBy(EXPIRY_WARNING_DIVISOR));
+    /// The time from which a certificate that is still in use shows that its renewal has failed. A CA that expires
+    /// before the leaf is judged by its own lifetime, so that a new leaf does not hide its expiry.
+    public static Instant renewalOverdueAt(Credentials credentials) {
+        Duration life = Duration.between(Credentials.begin(credentials.firstToExpire()), credentials.notAfter());
+        return credentials.notAfter().minus(life.dividedBy(EXPIRY_WARNING_DIVISOR));
+    }
+
+    private static String nameOfFirstToExpire(Credentials credentials) {
+        X509Certificate first = credentials.firstToExpire();
+        return first.equals(credentials.leaf())
+                ? "The certificate"
+                : "The certificate's CA " + first.getSubjectX500Principal();
     }
 
     private static TlsReport warning(boolean isReady, Reason reason, String message) {

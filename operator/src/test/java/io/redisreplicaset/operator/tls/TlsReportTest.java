@@ -44,4 +44,21 @@ final class TlsReportTest {
         assertThat(onDay(74, Optional.empty(), WANTED).warning()).isEmpty();
         assertThat(onDay(75, Optional.empty(), WANTED).warning()).contains(Reason.CERTIFICATE_EXPIRING);
     }
+
+    @Test
+    void a_renewal_shortly_before_the_ca_expires_keeps_the_warning_and_names_the_ca() {
+        CertificateAuthority ca =
+                CertificateAuthority.create("theirs", NOW, Duration.ofDays(1_000), TestCertificates.RANDOM);
+        Instant renewal = ca.end().minus(Duration.ofDays(3));
+        Credentials renewed =
+                ca.issue("cache", List.of("cache"), renewal, Duration.ofDays(90), TestCertificates.RANDOM);
+
+        TlsReport report =
+                TlsReport.of(Optional.empty(), Optional.of(renewed), Optional.empty(), WANTED, List.of(), renewal);
+
+        assertThat(report.warning()).contains(Reason.CERTIFICATE_EXPIRING);
+        assertThat(report.message())
+                .isEqualTo("The certificate's CA " + ca.certificate().getSubjectX500Principal() + " expires at "
+                        + ca.end() + ", and was not renewed");
+    }
 }
