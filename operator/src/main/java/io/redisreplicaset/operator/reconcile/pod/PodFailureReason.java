@@ -13,6 +13,7 @@ import io.redisreplicaset.operator.desired.RestoreContainer;
 import io.redisreplicaset.operator.topology.model.NodeFailure;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -37,7 +38,9 @@ public final class PodFailureReason {
 
     private static final Pattern MISSING_PVC = Pattern.compile("persistentvolumeclaim \"([^\"]+)\" not found");
 
-    private static final String UNBOUND_PVC = "unbound immediate PersistentVolumeClaims";
+    /// The scheduler's messages for a PVC that Kubernetes has yet to bind, or to create for an ephemeral volume.
+    private static final List<String> PVC_WAITS =
+            List.of("unbound immediate PersistentVolumeClaims", "waiting for ephemeral volume controller");
 
     /// How long a new pod may wait for its volume or a sidecar's readiness without a Warning.
     static final Duration START_GRACE = Duration.ofMinutes(1);
@@ -83,8 +86,8 @@ public final class PodFailureReason {
         String name = pod.getMetadata().getName();
         return PodFields.condition(pod, "PodScheduled", "False")
                 .map(unscheduled -> sentence(unscheduled.getMessage()))
-                .map(message ->
-                        message.contains(UNBOUND_PVC) || missingPvc(message).equals(Optional.of(Names.pvcOfPod(name))))
+                .map(message -> PVC_WAITS.stream().anyMatch(message::contains)
+                        || missingPvc(message).equals(Optional.of(Names.pvcOfPod(name))))
                 .orElseGet(() -> unreadySidecar(pod.getStatus())
                         .filter(unready -> failure.sentence().endsWith(unready.sentence()))
                         .isPresent());

@@ -156,17 +156,12 @@ final class PodFailureReasonTest {
 
     @Test
     void a_new_pod_may_wait_for_its_volume_without_a_warning_but_not_for_capacity_or_a_foreign_pvc() {
-        Pod unbound = withoutPvc("data-cache-1");
-        unbound.getStatus()
-                .getConditions()
-                .getFirst()
-                .setMessage("0/3 nodes are available: pod has unbound immediate PersistentVolumeClaims.");
-        Pod tooLarge = withoutPvc("data-cache-1");
-        tooLarge.getStatus().getConditions().getFirst().setMessage("0/3 nodes are available: 3 Insufficient memory.");
-
-        assertWarnsOnlyAfterGrace(unbound);
+        assertWarnsOnlyAfterGrace(unschedulable("pod has unbound immediate PersistentVolumeClaims."));
+        assertWarnsOnlyAfterGrace(unschedulable(
+                "waiting for ephemeral volume controller to create the persistentvolumeclaim \"cache-1-spool\"."));
         assertWarnsOnlyAfterGrace(withoutPvc("data-cache-1"));
-        assertThat(warningAtAge(tooLarge, Duration.ZERO)).isPresent();
+        assertThat(warningAtAge(unschedulable("3 Insufficient memory."), Duration.ZERO))
+                .isPresent();
         assertThat(warningAtAge(withoutPvc("logs"), Duration.ZERO)).isPresent();
         assertThat(warningAtAge(crashed("CrashLoopBackOff", 1, "Error", "no"), Duration.ZERO))
                 .isPresent();
@@ -184,12 +179,16 @@ final class PodFailureReasonTest {
     }
 
     private static Pod withoutPvc(String name) {
+        return unschedulable("persistentvolumeclaim \"" + name + "\" not found. not found");
+    }
+
+    private static Pod unschedulable(String why) {
         return new PodBuilder(TestPods.created("cache-1"))
                 .editStatus()
                 .addNewCondition()
                 .withType("PodScheduled")
                 .withStatus("False")
-                .withMessage("0/3 nodes are available: persistentvolumeclaim \"" + name + "\" not found. not found")
+                .withMessage("0/3 nodes are available: " + why)
                 .endCondition()
                 .endStatus()
                 .build();
