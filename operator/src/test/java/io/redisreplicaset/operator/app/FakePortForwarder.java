@@ -132,17 +132,19 @@ final class FakePortForwarder implements AutoCloseable {
         out.write(data);
     }
 
-    /// The plugin's messages are unfragmented, and shorter than 64 KiB.
+    /// The plugin's messages are unfragmented, and shorter than 64 KiB. Its pings are empty, and need no pong.
     private static void copyToPod(DataInputStream in, Socket pod) {
         try (pod) {
-            while (in.readUnsignedByte() == FINAL_BINARY) {
+            for (int type = in.readUnsignedByte(); type != FINAL_CLOSE; type = in.readUnsignedByte()) {
                 int length = in.readUnsignedByte() & 0x7F;
                 byte[] message = new byte[length > MAX_SHORT_LENGTH ? in.readUnsignedShort() : length];
                 byte[] mask = in.readNBytes(4);
                 for (int i = 0; i < message.length; i++) {
                     message[i] = (byte) (in.readByte() ^ mask[i % 4]);
                 }
-                pod.getOutputStream().write(message, 1, message.length - 1);
+                if (type == FINAL_BINARY) {
+                    pod.getOutputStream().write(message, 1, message.length - 1);
+                }
             }
         } catch (IOException _) {
             // Closing the pod's socket ends the other direction too.
