@@ -2,8 +2,11 @@ package io.redisreplicaset.operator.plugin;
 
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.http.StandardHttpClient;
+import io.fabric8.kubernetes.client.impl.KubernetesClientImpl;
+import io.fabric8.kubernetes.client.utils.HttpClientUtils;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.redisreplicaset.operator.api.EmptyFields;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -95,7 +98,13 @@ abstract class PluginCommand implements Callable<Integer> {
         config.setRequestTimeout(TIMEOUT_MILLIS);
         // No retries: this is interactive, and the user can rerun the command.
         config.setRequestRetryBackoffLimit(0);
-        return new KubernetesClientBuilder().withConfig(config).build();
+        var http = (StandardHttpClient<?, ?, ?>)
+                HttpClientUtils.getHttpClientFactory().newBuilder(config).build();
+        return new KubernetesClientImpl(
+                new FlowControlledHttpClient(http),
+                config,
+                KubernetesClientImpl.DEFAULT_EXECUTOR_SUPPLIER,
+                new KubernetesSerialization());
     }
 
     /// Rejects a missing kubeconfig file or context. The client library would silently fall back to another cluster,

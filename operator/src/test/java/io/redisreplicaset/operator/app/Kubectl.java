@@ -61,13 +61,21 @@ public record Kubectl(Path kubeconfig) {
 
     /// Runs the plugin through its launcher, as kubectl does.
     Result launch(String... words) throws IOException, InterruptedException {
+        return finish(launcher(words));
+    }
+
+    ProcessBuilder launcher(String... words) {
         List<String> command = new ArrayList<>(List.of(words));
         command.addFirst(
                 new CommittedFile("operator/target/dist/bin/kubectl-rrs").path().toString());
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().put("KUBECONFIG", kubeconfig.toString());
         builder.environment().put("JAVA25_HOME", System.getProperty("java.home"));
-        Process process = builder.start();
+        return builder;
+    }
+
+    static Result finish(ProcessBuilder launcher) throws IOException, InterruptedException {
+        Process process = launcher.start();
         String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         return new Result(process.waitFor(), printed);
     }
