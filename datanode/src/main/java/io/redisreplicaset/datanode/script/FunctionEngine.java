@@ -11,6 +11,7 @@ import io.redisreplicaset.datanode.script.lua.LuaValue;
 import io.redisreplicaset.datanode.script.lua.LuaVm;
 import io.redisreplicaset.datanode.script.lua.Meter;
 import io.redisreplicaset.datanode.script.lua.Prototype;
+import io.redisreplicaset.datanode.script.lua.SourceSize;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -103,25 +104,24 @@ public final class FunctionEngine {
         if (!replaces && libraries.contains(name)) {
             throw new ScriptFailure("ERR Library '" + name + "' already exists");
         }
-        Prototype body = compile(shebang.body());
+        Compiled compiled = compile(shebang.body());
         long takenBefore = machine.meter().charged();
-        List<LibraryFunction> functions = registeredBy(body);
+        List<LibraryFunction> functions = registeredBy(compiled.body());
         if (functions.isEmpty()) {
             throw new ScriptFailure("ERR No functions registered");
         }
         // Count everything allocated during loading: the library's local variables may still reference it.
-        long bytes = source.length
-                + Script.keptBytes(source.length)
-                + machine.meter().charged()
-                - takenBefore;
+        long bytes = source.length + compiled.bytes() + machine.meter().charged() - takenBefore;
         libraries.add(List.of(new FunctionLibrary(name, new LuaString(source), functions, bytes)), replaces);
         return name;
     }
 
-    private Prototype compile(byte[] body) {
+    private record Compiled(Prototype body, long bytes) {}
+
+    private Compiled compile(byte[] body) {
         try {
-            machine.meter().charge(Prototype.BYTES_PER_SOURCE_BYTE * body.length);
-            return Prototype.compile(new LuaString(body), CHUNK);
+            long bytes = SourceSize.charge(machine.meter(), body).compiledBytes();
+            return new Compiled(Prototype.compile(new LuaString(body), CHUNK), bytes);
         } catch (LuaError refused) {
             throw new ScriptFailure("ERR Error compiling function: " + refused.getMessage());
         }

@@ -71,7 +71,7 @@ public final class ScriptCache {
             evaluatedBytes += bytes;
         }
         compiled.put(digest, script);
-        compiledBytes += Script.keptBytes(script.source().length());
+        compiledBytes += script.bodyBytes();
         while (evaluatedBytes > maxBytes / 2 || evaluated.size() > MAX_EVALUATED) {
             remove(evaluated.firstEntry().getKey());
             onEviction.run();
@@ -92,7 +92,7 @@ public final class ScriptCache {
 
     private void removeCompiled(String digest) {
         Script script = compiled.remove(digest);
-        compiledBytes -= script == null ? 0 : Script.keptBytes(script.source().length());
+        compiledBytes -= script == null ? 0 : script.bodyBytes();
     }
 
     private static long bytesOf(LuaString source) {

@@ -7,6 +7,7 @@ import io.redisreplicaset.datanode.script.lua.LuaTable;
 import io.redisreplicaset.datanode.script.lua.LuaVm;
 import io.redisreplicaset.datanode.script.lua.Meter;
 import io.redisreplicaset.datanode.script.lua.Prototype;
+import io.redisreplicaset.datanode.script.lua.SourceSize;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
@@ -71,9 +72,10 @@ public final class ScriptEngine {
     public Script read(byte[] source) {
         Shebang shebang = Shebang.of(source);
         try {
-            machine.meter().charge(Prototype.BYTES_PER_SOURCE_BYTE * source.length);
-            Prototype body = Prototype.compile(new LuaString(shebang.body()), CHUNK);
-            return new Script(digest(source), body, new LuaString(source), shebang.isPresent(), shebang.flags());
+            byte[] text = shebang.body();
+            long bytes = SourceSize.charge(machine.meter(), text).compiledBytes();
+            Prototype body = Prototype.compile(new LuaString(text), CHUNK);
+            return new Script(digest(source), body, bytes, new LuaString(source), shebang.isPresent(), shebang.flags());
         } catch (LuaError refused) {
             throw new ScriptFailure("ERR Error compiling script (new function): " + refused.getMessage());
         }

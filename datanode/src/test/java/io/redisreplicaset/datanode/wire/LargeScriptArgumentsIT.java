@@ -59,10 +59,7 @@ final class LargeScriptArgumentsIT {
                 "'setrange', 'k', 0"
             })
     void a_nearly_full_data_node_stores_and_returns_an_argument_of_22_mb(String command) {
-        for (int i = 0; i < 11; i++) {
-            assertThat(client.callText("SETRANGE", "ballast" + i, String.valueOf(8 * MIB - 1), "x"))
-                    .isEqualTo(String.valueOf(8 * MIB));
-        }
+        fill();
         String value = FIRST.repeat(11);
         String script = "redis.call(" + command + ", ARGV[1]) return redis.call('get', 'k')";
 
@@ -90,6 +87,28 @@ final class LargeScriptArgumentsIT {
                 .isEqualTo("3400000");
         assertThat(client.callText("EVAL", "return #ARGV[1] --" + FIRST, "0", SECOND))
                 .isEqualTo("1400000");
+    }
+
+    @Test
+    void a_nearly_full_data_node_compiles_a_source_with_a_literal_or_a_comment_of_2_mb() {
+        fill();
+        String length = String.valueOf(FIRST.length());
+        String literal = "return #'" + FIRST + "'";
+        String library = "#!lua name=literal\nredis.register_function('length', function() " + literal + " end)";
+
+        assertThat(client.callText("EVAL", literal, "0")).isEqualTo(length);
+        assertThat(client.callText("EVAL", "return 1 --[[" + FIRST + "]]", "0")).isEqualTo("1");
+        assertThat(client.callText("EVAL", "return loadstring(ARGV[1])()", "0", literal))
+                .isEqualTo(length);
+        assertThat(client.callText("FUNCTION", "LOAD", library)).isEqualTo("literal");
+        assertThat(client.callText("FCALL", "length", "0")).isEqualTo(length);
+        assertThat(client.callText("FUNCTION", "DELETE", "literal")).isEqualTo("OK");
+    }
+
+    @Test
+    void a_source_with_more_code_than_the_heap_can_compile_is_refused() {
+        assertThat(client.callText("EVAL", "f(a.b)".repeat(1_000_000), "0")).contains("not enough memory");
+        assertThat(client.callText("EVAL", "return 1", "0")).isEqualTo("1");
     }
 
     @Test
@@ -132,6 +151,13 @@ final class LargeScriptArgumentsIT {
 
             assertThat(List.of("FCALL", "f", "0", FIRST, "b").equals(command)).isTrue();
             assertThat(caller.readText()).startsWith("-ERR Script killed by user");
+        }
+    }
+
+    private void fill() {
+        for (int i = 0; i < 11; i++) {
+            assertThat(client.callText("SETRANGE", "ballast" + i, String.valueOf(8 * MIB - 1), "x"))
+                    .isEqualTo(String.valueOf(8 * MIB));
         }
     }
 

@@ -10,6 +10,7 @@ import io.redisreplicaset.datanode.script.lua.LuaString;
 import io.redisreplicaset.datanode.script.lua.LuaValue;
 import io.redisreplicaset.datanode.script.lua.LuaVm;
 import io.redisreplicaset.datanode.script.lua.Prototype;
+import io.redisreplicaset.datanode.script.lua.SourceSize;
 
 /// Implements `load` and `loadstring`. Accepts only source code, never precompiled bytecode.
 final class Loading {
@@ -43,7 +44,8 @@ final class Loading {
     }
 
     private static LuaValue[] compile(Call call, LuaString source, String chunk) {
-        call.meter().charge(Prototype.BYTES_PER_SOURCE_BYTE * source.length() + chunk.length());
+        call.meter().charge(chunk.length());
+        SourceSize _ = SourceSize.charge(call.meter(), source.bytes());
         try {
             return Call.results(new Closure(Prototype.compile(source, chunk)));
         } catch (LuaError refused) {

@@ -25,6 +25,19 @@ final class Lexer {
         advance();
     }
 
+    /// Returns the bytes of the source's tokens, each with one separator. A string literal counts as an empty one.
+    static long codeBytes(byte[] source) {
+        long bytes = 0;
+        try {
+            for (Lexer lexer = new Lexer(source, ""); lexer.token != Token.END_OF_TEXT; lexer.advance()) {
+                bytes += 1 + (lexer.token == Token.STRING ? "''".length() : lexer.at - lexer.start);
+            }
+        } catch (LuaError _) {
+            // The parser reads no further either, and reports the error.
+        }
+        return bytes;
+    }
+
     /// The current token.
     Token token() {
         return token;

@@ -37,9 +37,6 @@ public record Prototype(
         }
     }
 
-    /// The estimated heap bytes needed during compilation, per byte of source.
-    public static final long BYTES_PER_SOURCE_BYTE = 64;
-
     /// The number of ints per instruction.
     static final int STRIDE = 4;
 
