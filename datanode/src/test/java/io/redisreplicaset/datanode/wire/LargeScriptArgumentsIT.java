@@ -106,8 +106,11 @@ final class LargeScriptArgumentsIT {
     }
 
     @Test
-    void a_source_with_more_code_than_the_heap_can_compile_is_refused() {
-        assertThat(client.callText("EVAL", "f(a.b)".repeat(1_000_000), "0")).contains("not enough memory");
+    void a_short_source_whose_dense_code_would_exceed_the_memory_limit_is_refused() {
+        fill();
+
+        assertThat(client.callText("EVAL", "if false then " + "f{}".repeat(200_000) + " end", "0"))
+                .contains("not enough memory");
         assertThat(client.callText("EVAL", "return 1", "0")).isEqualTo("1");
     }
 

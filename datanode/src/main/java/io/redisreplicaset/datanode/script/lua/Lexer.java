@@ -1,11 +1,15 @@
 package io.redisreplicaset.datanode.script.lua;
 
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.Objects;
+import java.util.Set;
 
 /// Splits Lua source code into tokens.
 final class Lexer {
     private static final int END = -1;
+    private static final Set<Token> PUNCTUATION =
+            EnumSet.of(Token.COMMA, Token.SEMICOLON, Token.CLOSE_ROUND, Token.CLOSE_CURLY, Token.CLOSE_SQUARE);
 
     private final byte[] source;
     private final String chunk;
@@ -25,17 +29,17 @@ final class Lexer {
         advance();
     }
 
-    /// Returns the bytes of the source's tokens, each with one separator. A string literal counts as an empty one.
-    static long codeBytes(byte[] source) {
-        long bytes = 0;
+    /// Counts the source's tokens, except separators and closing brackets, which add nothing to the syntax tree.
+    static long countTokens(byte[] source) {
+        long count = 0;
         try {
             for (Lexer lexer = new Lexer(source, ""); lexer.token != Token.END_OF_TEXT; lexer.advance()) {
-                bytes += 1 + (lexer.token == Token.STRING ? "''".length() : lexer.at - lexer.start);
+                count += PUNCTUATION.contains(lexer.token) ? 0 : 1;
             }
         } catch (LuaError _) {
             // The parser reads no further either, and reports the error.
         }
-        return bytes;
+        return count;
     }
 
     /// The current token.

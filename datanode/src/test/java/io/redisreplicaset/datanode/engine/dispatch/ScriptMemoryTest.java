@@ -10,11 +10,11 @@ import org.junit.jupiter.api.Test;
 
 /// Only the memory budget limits loaded scripts and function libraries.
 final class ScriptMemoryTest {
-    /// A name counts as code, unlike a comment, and compiles quickly.
-    private static final String NAME = "x".repeat(300_000);
+    private static final int TOKENS = 90_000;
+    private static final String TABLE = "{" + "100,".repeat(TOKENS) + "}";
 
     /// The estimated compiled size of this many sources exceeds 1/8 of the nominal heap.
-    private static final long MANY = HeapSize.NOMINAL_BYTES / 8 / 24 / NAME.length() + 2;
+    private static final long MANY = HeapSize.NOMINAL_BYTES / 8 / 80 / TOKENS + 2;
 
     private final EngineUnderTest node = new EngineUnderTest();
     private final ClientUnderTest client = node.client();
@@ -26,9 +26,9 @@ final class ScriptMemoryTest {
 
     @Test
     void a_loaded_script_is_never_evicted() {
-        String digest = client.send("SCRIPT", "LOAD", "return -1 or " + NAME).replace("\"", "");
+        String digest = client.send("SCRIPT", "LOAD", "return -1 or " + TABLE).replace("\"", "");
         for (int i = 0; i < MANY; i++) {
-            client.send("SCRIPT", "LOAD", "return " + i + " or " + NAME);
+            client.send("SCRIPT", "LOAD", "return " + i + " or " + TABLE);
         }
 
         assertThat(client.send("SCRIPT EXISTS " + digest)).isEqualTo("[:1]");
@@ -41,14 +41,14 @@ final class ScriptMemoryTest {
     void function_libraries_have_no_fixed_share() {
         node.core.memoryLimits().use().budget(MemoryBudget.ofStore(HeapSize.NOMINAL_BYTES));
         for (int i = 0; i < MANY; i++) {
-            assertThat(loadLibrary(i, " local " + NAME)).doesNotStartWith("-");
+            assertThat(loadLibrary(i, " local t = " + TABLE)).doesNotStartWith("-");
         }
     }
 
     @Test
     void scripts_and_libraries_without_memory_are_refused_and_counted() {
-        client.send("SCRIPT", "LOAD", "return 0 or " + NAME);
-        loadLibrary(0, " local " + NAME);
+        client.send("SCRIPT", "LOAD", "return 0 or " + TABLE);
+        loadLibrary(0, " local t = " + TABLE);
         node.leaveFree(5 << 20);
 
         assertThat(client.send("SCRIPT", "LOAD", "return 1")).startsWith("-OOM");
