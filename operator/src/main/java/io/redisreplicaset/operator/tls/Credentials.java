@@ -109,6 +109,7 @@ public record Credentials(List<X509Certificate> chain, PrivateKey key, List<X509
         return end(firstToExpire());
     }
 
+    /// A CA precedes a certificate that expires with it, since some issuers shorten their certificates to that time.
     X509Certificate firstToExpire() {
         Comparator<X509Certificate> byExpiry = Comparator.comparing(Credentials::end);
         Optional<X509Certificate> issuer = authorities.stream()
@@ -116,7 +117,9 @@ public record Credentials(List<X509Certificate> chain, PrivateKey key, List<X509
                         .getSubjectX500Principal()
                         .equals(chain.getLast().getIssuerX500Principal()))
                 .max(byExpiry);
-        return Stream.concat(chain.stream(), issuer.stream()).min(byExpiry).orElseThrow();
+        return Stream.concat(issuer.stream(), chain.reversed().stream())
+                .min(byExpiry)
+                .orElseThrow();
     }
 
     boolean servesServers() {

@@ -11,6 +11,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class TlsReportTest {
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
@@ -45,13 +47,15 @@ final class TlsReportTest {
         assertThat(onDay(75, Optional.empty(), WANTED).warning()).contains(Reason.CERTIFICATE_EXPIRING);
     }
 
-    @Test
-    void a_renewal_shortly_before_the_ca_expires_keeps_the_warning_and_names_the_ca() {
+    /// Some issuers end a certificate together with its CA.
+    @ParameterizedTest
+    @ValueSource(ints = {3, 90})
+    void a_renewal_shortly_before_the_ca_expires_keeps_the_warning_and_names_the_ca(int leafDays) {
         CertificateAuthority ca =
                 CertificateAuthority.create("theirs", NOW, Duration.ofDays(1_000), TestCertificates.RANDOM);
         Instant renewal = ca.end().minus(Duration.ofDays(3));
         Credentials renewed =
-                ca.issue("cache", List.of("cache"), renewal, Duration.ofDays(90), TestCertificates.RANDOM);
+                ca.issue("cache", List.of("cache"), renewal, Duration.ofDays(leafDays), TestCertificates.RANDOM);
 
         TlsReport report =
                 TlsReport.of(Optional.empty(), Optional.of(renewed), Optional.empty(), WANTED, List.of(), renewal);
