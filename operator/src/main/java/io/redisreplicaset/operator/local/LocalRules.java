@@ -66,7 +66,7 @@ final class LocalRules {
     private static List<Problem> ofChange(RedisReplicaSetSpec spec, RedisReplicaSetSpec old) {
         List<Problem> problems = new ArrayList<>();
         if (spec.persistence().enabled() && !old.persistence().enabled()) {
-            problems.add(new Problem("spec.persistence.enabled", "false as it was created", "true"));
+            problems.add(new Problem("spec.persistence.enabled", "false until rrs local is restarted", "true"));
         }
         if (!Objects.equals(spec.passwordSecret(), old.passwordSecret())) {
             problems.add(new Problem("spec.auth", "the Secret that the set was created with", "another Secret"));

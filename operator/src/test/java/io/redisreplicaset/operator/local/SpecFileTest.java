@@ -184,7 +184,8 @@ final class SpecFileTest {
 
         file.read();
         assertThat(refusal(file))
-                .isEqualTo(path() + ": spec.persistence.enabled: expected false as it was created, got true");
+                .isEqualTo(
+                        path() + ": spec.persistence.enabled: expected false until rrs local is restarted, got true");
     }
 
     @Test
