@@ -1,12 +1,11 @@
 package io.redisreplicaset.operator.plugin;
 
-import io.fabric8.kubernetes.client.LocalPortForward;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 
 /// The port-forwards of one command, and the first failure of a connection through them. Thread-safe.
 final class PortForwards implements Closeable {
@@ -15,30 +14,35 @@ final class PortForwards implements Closeable {
     private record PodPort(String pod, int port) {}
 
     private final NamedSet named;
-    private final Map<PodPort, LocalPortForward> open = new ConcurrentHashMap<>();
+    private final Map<PodPort, PodPortListener> open = new HashMap<>();
 
     PortForwards(NamedSet named) {
         this.named = named;
     }
 
     /// Returns the loopback port that leads to a pod's port, and opens it on first use.
-    int localPort(String pod, int port) {
-        return open.computeIfAbsent(new PodPort(pod, port), _ -> named.pod(pod).portForward(port, LOOPBACK, 0))
-                .getLocalPort();
+    synchronized int localPort(String pod, int port) throws IOException {
+        PodPort target = new PodPort(pod, port);
+        PodPortListener listener = open.get(target);
+        if (listener == null) {
+            listener = PodPortListener.open(named.pod(pod), port);
+            open.put(target, listener);
+        }
+        return listener.localPort();
     }
 
-    Optional<String> failure() {
+    synchronized Optional<String> failure() {
         return open.entrySet().stream()
-                .flatMap(each -> each.getValue().getServerThrowables().stream()
+                .flatMap(each -> each.getValue().failure().stream()
                         .map(cause -> "cannot port-forward to " + each.getKey().pod() + ": "
                                 + PluginException.messageOf(cause)))
                 .findFirst();
     }
 
     @Override
-    public void close() throws IOException {
-        for (LocalPortForward forward : open.values()) {
-            forward.close();
+    public synchronized void close() throws IOException {
+        for (PodPortListener listener : open.values()) {
+            listener.close();
         }
     }
 }
