@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.script;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.script.library.Library;
 import io.redisreplicaset.datanode.script.lua.Call;
+import io.redisreplicaset.datanode.script.lua.CompiledChunk;
 import io.redisreplicaset.datanode.script.lua.LuaError;
 import io.redisreplicaset.datanode.script.lua.LuaNil;
 import io.redisreplicaset.datanode.script.lua.LuaString;
@@ -11,7 +12,6 @@ import io.redisreplicaset.datanode.script.lua.LuaValue;
 import io.redisreplicaset.datanode.script.lua.LuaVm;
 import io.redisreplicaset.datanode.script.lua.Meter;
 import io.redisreplicaset.datanode.script.lua.Prototype;
-import io.redisreplicaset.datanode.script.lua.SourceSize;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -104,7 +104,7 @@ public final class FunctionEngine {
         if (!replaces && libraries.contains(name)) {
             throw new ScriptFailure("ERR Library '" + name + "' already exists");
         }
-        Compiled compiled = compile(shebang.body());
+        CompiledChunk compiled = compile(shebang.body());
         long takenBefore = machine.meter().charged();
         List<LibraryFunction> functions = registeredBy(compiled.body());
         if (functions.isEmpty()) {
@@ -116,12 +116,9 @@ public final class FunctionEngine {
         return name;
     }
 
-    private record Compiled(Prototype body, long bytes) {}
-
-    private Compiled compile(byte[] body) {
+    private CompiledChunk compile(byte[] body) {
         try {
-            long bytes = SourceSize.charge(machine.meter(), body).compiledBytes();
-            return new Compiled(Prototype.compile(new LuaString(body), CHUNK), bytes);
+            return CompiledChunk.of(body, CHUNK, machine.meter());
         } catch (LuaError refused) {
             throw new ScriptFailure("ERR Error compiling function: " + refused.getMessage());
         }

@@ -1,13 +1,12 @@
 package io.redisreplicaset.datanode.script;
 
 import io.redisreplicaset.datanode.resp.RespWriter;
+import io.redisreplicaset.datanode.script.lua.CompiledChunk;
 import io.redisreplicaset.datanode.script.lua.LuaError;
 import io.redisreplicaset.datanode.script.lua.LuaString;
 import io.redisreplicaset.datanode.script.lua.LuaTable;
 import io.redisreplicaset.datanode.script.lua.LuaVm;
 import io.redisreplicaset.datanode.script.lua.Meter;
-import io.redisreplicaset.datanode.script.lua.Prototype;
-import io.redisreplicaset.datanode.script.lua.SourceSize;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
@@ -72,10 +71,14 @@ public final class ScriptEngine {
     public Script read(byte[] source) {
         Shebang shebang = Shebang.of(source);
         try {
-            byte[] text = shebang.body();
-            long bytes = SourceSize.charge(machine.meter(), text).compiledBytes();
-            Prototype body = Prototype.compile(new LuaString(text), CHUNK);
-            return new Script(digest(source), body, bytes, new LuaString(source), shebang.isPresent(), shebang.flags());
+            CompiledChunk compiled = CompiledChunk.of(shebang.body(), CHUNK, machine.meter());
+            return new Script(
+                    digest(source),
+                    compiled.body(),
+                    compiled.bytes(),
+                    new LuaString(source),
+                    shebang.isPresent(),
+                    shebang.flags());
         } catch (LuaError refused) {
             throw new ScriptFailure("ERR Error compiling script (new function): " + refused.getMessage());
         }

@@ -6,6 +6,7 @@ import io.redisreplicaset.datanode.engine.ClientUnderTest;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
 import io.redisreplicaset.datanode.engine.limits.MemoryBudget;
 import io.redisreplicaset.datanode.heap.HeapSize;
+import io.redisreplicaset.datanode.script.lua.SourceSize;
 import org.junit.jupiter.api.Test;
 
 /// Only the memory budget limits loaded scripts and function libraries.
@@ -14,7 +15,7 @@ final class ScriptMemoryTest {
     private static final String TABLE = "{" + "100,".repeat(TOKENS) + "}";
 
     /// The estimated compiled size of this many sources exceeds 1/8 of the nominal heap.
-    private static final long MANY = HeapSize.NOMINAL_BYTES / 8 / 80 / TOKENS + 2;
+    private static final long MANY = HeapSize.NOMINAL_BYTES / 8 / new SourceSize(0, TOKENS).compiledBytes() + 2;
 
     private final EngineUnderTest node = new EngineUnderTest();
     private final ClientUnderTest client = node.client();
