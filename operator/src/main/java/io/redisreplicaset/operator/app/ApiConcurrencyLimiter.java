@@ -1,13 +1,10 @@
 package io.redisreplicaset.operator.app;
 
-import io.fabric8.kubernetes.client.http.AsyncBody;
 import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.HttpResponse;
-import io.fabric8.kubernetes.client.http.WebSocket;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
-import java.nio.ByteBuffer;
-import java.util.List;
+import io.redisreplicaset.operator.http.ForwardingHttpClient;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.regex.Pattern;
@@ -18,27 +15,26 @@ import java.util.regex.Pattern;
 /// A caller waits for a permit, and the request timeout starts after that. Requests that a failover needs (the custom
 /// resource and the master's EndpointSlice) have their own semaphore. So do Secrets, which an external KMS can stall.
 /// Lease requests and watches are not limited.
-final class ApiConcurrencyLimiter implements HttpClient {
+final class ApiConcurrencyLimiter extends ForwardingHttpClient {
     /// Concurrent requests per category (failover, Secrets, other). The sum stays well below the API server's limit
     /// of 100 HTTP/2 streams per connection.
     static final int PERMITS = 12;
 
     private static final Pattern SECRETS = Pattern.compile("/api/v1/namespaces/[^/]+/secrets(/|$)");
 
-    private final HttpClient real;
     private final Semaphore failovers = new Semaphore(PERMITS, true);
     private final Semaphore secrets = new Semaphore(PERMITS, true);
     private final Semaphore others = new Semaphore(PERMITS, true);
 
     ApiConcurrencyLimiter(HttpClient real) {
-        this.real = real;
+        super(real);
     }
 
     @Override
     public <T> CompletableFuture<HttpResponse<T>> sendAsync(HttpRequest request, Class<T> type) {
         String path = request.uri().getPath();
         if (path.contains("/apis/coordination.k8s.io/")) {
-            return real.sendAsync(request, type);
+            return super.sendAsync(request, type);
         }
         Semaphore lane = semaphoreFor(request.method(), path);
         try {
@@ -48,7 +44,7 @@ final class ApiConcurrencyLimiter implements HttpClient {
             return CompletableFuture.failedFuture(ending);
         }
         try {
-            return real.sendAsync(request, type).whenComplete((_, _) -> lane.release());
+            return super.sendAsync(request, type).whenComplete((_, _) -> lane.release());
         } catch (RuntimeException unsent) {
             lane.release();
             throw unsent;
@@ -65,36 +61,5 @@ final class ApiConcurrencyLimiter implements HttpClient {
             return failovers;
         }
         return SECRETS.matcher(path).find() ? secrets : others;
-    }
-
-    @Override
-    public CompletableFuture<HttpResponse<AsyncBody>> consumeBytes(
-            HttpRequest request, AsyncBody.Consumer<List<ByteBuffer>> consumer) {
-        return real.consumeBytes(request, consumer);
-    }
-
-    @Override
-    public WebSocket.Builder newWebSocketBuilder() {
-        return real.newWebSocketBuilder();
-    }
-
-    @Override
-    public HttpRequest.Builder newHttpRequestBuilder() {
-        return real.newHttpRequestBuilder();
-    }
-
-    @Override
-    public DerivedClientBuilder newBuilder() {
-        return real.newBuilder();
-    }
-
-    @Override
-    public boolean isClosed() {
-        return real.isClosed();
-    }
-
-    @Override
-    public void close() {
-        real.close();
     }
 }

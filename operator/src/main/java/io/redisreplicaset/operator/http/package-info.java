@@ -1,0 +1,5 @@
+/// Shared code for adapting fabric8's HTTP client.
+@NullMarked
+package io.redisreplicaset.operator.http;
+
+import org.jspecify.annotations.NullMarked;
