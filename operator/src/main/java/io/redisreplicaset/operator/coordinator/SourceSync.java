@@ -40,12 +40,13 @@ public final class SourceSync {
     private final SetRuntime runtime;
     private final InstantSource clock;
     private final SourceEvents events = new SourceEvents();
-    private Optional<Refused> refused = Optional.empty();
+    private Optional<Backoff> backoff = Optional.empty();
+    private Optional<String> sentApproval = Optional.empty();
 
-    /// A command to the master that failed and will be retried.
+    /// A command to the master that is not sent again before `retryAt`.
     ///
-    /// @param why the master's error; empty if it did not reply, in which case the command may have taken effect
-    private record Refused(SourcePlan plan, String why, Instant retryAt) {}
+    /// @param why the master's error; empty if the command may have taken effect
+    private record Backoff(SourcePlan plan, String why, Instant retryAt) {}
 
     /// The changes that the caller must make to the RedisReplicaSet resource.
     ///
@@ -61,17 +62,17 @@ public final class SourceSync {
         this.clock = clock;
     }
 
-    /// Returns when to retry the last failed command to the master. Returns `latest` if that is sooner or nothing
-    /// has failed.
+    /// Returns when to send the last command to the master again, or `latest` if that is sooner or none is waiting.
     public Instant nextReconcile(Instant latest) {
-        return refused.map(Refused::retryAt).filter(latest::isAfter).orElse(latest);
+        return backoff.map(Backoff::retryAt).filter(latest::isAfter).orElse(latest);
     }
 
     /// Takes the next step of importing from the external Redis server.
     ///
     /// @param stored the status before this reconcile
     public Result reconcile(ClusterView view, DesiredSource desired, RedisReplicaSetStatus stored, long generation) {
-        refused = refused.filter(last -> last.retryAt().isAfter(clock.instant()));
+        backoff = backoff.filter(last -> last.retryAt().isAfter(clock.instant()));
+        sentApproval = sentApproval.filter(_ -> desired.replaceData().isPresent());
         SourceMemory before = SourceMemory.of(stored);
         Optional<NodeStatus> master =
                 view.servingMaster().filter(_ -> view.record().attempt().isEmpty());
@@ -85,15 +86,14 @@ public final class SourceSync {
         SourceMemory memory = before.after(desired, report, view.now());
         boolean isShard = master.get().shard().isPresent();
         SourcePlanner planner = new SourcePlanner(
-                desired, report, memory, master.get().history().empty());
+                desired, report, memory, master.get().history().empty(), sentApproval);
         // Send nothing to a master that is busy with a long client command, because it would reject the request.
         // Another reconcile follows when it is free again.
         Optional<String> usedUp = view.busyNodes().masterIsOccupied()
                 ? Optional.empty()
                 : execute(isShard ? planner.nextForShard() : planner.next(), view);
-        Optional<SourceStatusReport> statusReport = SourceStatusReport.of(
-                        planner, refused.map(Refused::why).orElse(""))
-                .map(ofSet -> isShard ? ofSet.ofShard(memory) : ofSet);
+        Optional<SourceStatusReport> statusReport =
+                SourceStatusReport.of(planner, masterError()).map(ofSet -> isShard ? ofSet.ofShard(memory) : ofSet);
         statusReport
                 .flatMap(present -> events.next(before, desired, present, view.now()))
                 .ifPresent(runtime::emit);
@@ -129,28 +129,37 @@ public final class SourceSync {
     }
 
     private Optional<String> execute(SourcePlan plan, ClusterView view) {
-        if (refused.filter(last -> last.plan().equals(plan)).isPresent()) {
+        if (backoff.filter(last -> last.plan().equals(plan)).isPresent()) {
             return Optional.empty();
         }
-        refused = Optional.empty();
+        backoff = Optional.empty();
         return switch (plan) {
             case SourcePlan.Idle() -> Optional.empty();
             case SourcePlan.Withdraw(String annotation, Optional<Action.Emit> event) -> {
                 event.ifPresent(runtime::emit);
                 yield Optional.of(annotation);
             }
-            case SourcePlan.Order(List<String> words, Optional<String> usesUp) -> {
-                refused = send(plan, view, _ -> words);
-                yield usesUp.filter(_ -> refused.isEmpty());
+            case SourcePlan.Order(List<String> words, Optional<String> approval) -> {
+                backoff = send(plan, view, _ -> words);
+                if (approval.isPresent() && masterError().isEmpty()) {
+                    sentApproval = approval;
+                    // A report from before the command must not restart the full sync.
+                    backoff = Optional.of(new Backoff(plan, "", clock.instant().plus(RETRY)));
+                }
+                yield Optional.empty();
             }
             case SourcePlan.Link(SourceAccess.Known access) -> {
-                refused = send(plan, view, open -> List.of("LINK", open.seal(access.text())));
+                backoff = send(plan, view, open -> List.of("LINK", open.seal(access.text())));
                 yield Optional.empty();
             }
         };
     }
 
-    private Optional<Refused> send(SourcePlan plan, ClusterView view, Function<NodeConnection, List<String>> words) {
+    private String masterError() {
+        return backoff.map(Backoff::why).orElse("");
+    }
+
+    private Optional<Backoff> send(SourcePlan plan, ClusterView view, Function<NodeConnection, List<String>> words) {
         MasterRecord master = view.record().master().orElseThrow();
         String node = master.node().name();
         Address address =
@@ -158,12 +167,12 @@ public final class SourceSync {
         Instant retryAt = clock.instant().plus(RETRY);
         try {
             return call(runtime, node, address, master.epoch(), words) instanceof RespReply.Failure(String error)
-                    ? Optional.of(new Refused(plan, node + " answers " + error, retryAt))
+                    ? Optional.of(new Backoff(plan, node + " answers " + error, retryAt))
                     : Optional.empty();
         } catch (IOException unreachable) {
             // Retry later, but leave the error message empty. The failover state machine already reports an unreachable
             // master.
-            return Optional.of(new Refused(plan, "", retryAt));
+            return Optional.of(new Backoff(plan, "", retryAt));
         }
     }
 

@@ -11,8 +11,8 @@ public sealed interface SourcePlan {
     /// Send the master a command that controls the import from an external Redis server: `REPLICASET SOURCE setId
     /// epoch`, followed by `words`.
     ///
-    /// @param usesUp the request annotation to remove once the master accepts the command
-    record Order(List<String> words, Optional<String> usesUp) implements SourcePlan {
+    /// @param approval the value of `replace-data` that the command carries, for [SourcePlanner#sentApproval]
+    record Order(List<String> words, Optional<String> approval) implements SourcePlan {
         public Order {
             words = List.copyOf(words);
         }

@@ -16,7 +16,13 @@ import java.util.Optional;
 /// server. The operator's view may be stale, so the master rechecks any command that could lose data.
 ///
 /// @param isEmpty whether the master has neither keys nor functions
-public record SourcePlanner(DesiredSource desired, SourceReport report, SourceMemory memory, boolean isEmpty) {
+/// @param sentApproval the last value of `replace-data` that this operator sent, unless the master refused it
+public record SourcePlanner(
+        DesiredSource desired,
+        SourceReport report,
+        SourceMemory memory,
+        boolean isEmpty,
+        Optional<String> sentApproval) {
     /// The successor's ID in a restored yield. No import has it, because no safe cut-over can follow a data loss.
     private static final String NO_IMPORT = "lost";
 
@@ -81,13 +87,27 @@ public record SourcePlanner(DesiredSource desired, SourceReport report, SourceMe
             return refuse(
                     DesiredSource.REPLACE_DATA, Reason.SOURCE_REFUSED, "replace-data: the set has no spec.source");
         }
+        if (hasUsedApproval(name)) {
+            return new Withdraw(DesiredSource.REPLACE_DATA, Optional.empty());
+        }
         if (!name.equals(report.dataName())) {
             return refuse(DesiredSource.REPLACE_DATA, Reason.SOURCE_REFUSED, "replace-data: " + otherData(name));
         }
         // With earlier settings, the master would use the approval to copy the previous source.
         return report.token().isEmpty() || isLinked()
-                ? new Order(List.of("REPLACE", name), Optional.of(DesiredSource.REPLACE_DATA))
+                ? new Order(List.of("REPLACE", name), Optional.of(name))
                 : Order.of("UNLINK");
+    }
+
+    /// Whether the master's report shows the effect of the approval. The annotation stays until then, or the status
+    /// would still ask for an approval after its removal. The full sync itself changes the data's name.
+    private boolean hasUsedApproval(String name) {
+        return sentApproval.equals(Optional.of(name))
+                && switch (report.stage()) {
+                    case AWAITING -> true;
+                    case FOLLOWING, TORN -> !name.equals(report.dataName());
+                    case NONE, CUT_OVER, YIELDED -> false;
+                };
     }
 
     private String otherData(String name) {

@@ -114,11 +114,15 @@ final class RestoreCommandIT {
 
         call("SET", "later", "write");
         String before = call("DEBUG", "DIGEST");
-        String printed = succeed("--backup=good", "--in-place", "--yes");
-        assertThat(call("DEBUG", "DIGEST")).isEqualTo(digest);
+        UsedApprovals approvals = new UsedApprovals();
+        try (var _ = cache.set().inform(approvals)) {
+            String printed = succeed("--backup=good", "--in-place", "--yes");
+            assertThat(call("DEBUG", "DIGEST")).isEqualTo(digest);
 
-        succeed(wayBack(printed));
+            succeed(wayBack(printed));
+        }
         assertThat(call("DEBUG", "DIGEST")).isEqualTo(before);
+        assertThat(approvals.states()).doesNotContain(SourceState.HOLDS_DATA).hasSize(2);
         assertCleanedUp();
         cache.assertNoWarnings();
     }

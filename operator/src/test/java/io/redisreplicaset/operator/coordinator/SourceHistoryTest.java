@@ -53,7 +53,7 @@ final class SourceHistoryTest {
         SourceMemory before = SourceMemory.of(status);
         SourceReport report = before.withoutEarlierCutover(SourceReportReader.read(statusMap(fields)));
         SourceMemory memory = before.after(desired, report, Instant.EPOCH);
-        var planner = new SourcePlanner(desired, report, memory, isEmpty);
+        var planner = new SourcePlanner(desired, report, memory, isEmpty, Optional.empty());
         status = SourceSync.describe(SourceStatusReport.of(planner, ""), before, memory, Instant.EPOCH, 1)
                 .apply(status);
         return planner.next();

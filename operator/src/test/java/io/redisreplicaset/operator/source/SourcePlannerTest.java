@@ -28,6 +28,7 @@ final class SourcePlannerTest {
     private Optional<SourceAccess> access = Optional.of(ACCESS);
     private Optional<String> cutover = Optional.empty();
     private Optional<String> replace = Optional.empty();
+    private Optional<String> sentApproval = Optional.empty();
     private Stage stage = Stage.FOLLOWING;
     private Cutover attempt = Cutover.NONE;
     private String kind = "";
@@ -59,7 +60,7 @@ final class SourcePlannerTest {
 
     private SourcePlanner planner() {
         SourceMemory memory = SourceMemory.of(RedisReplicaSetStatus.empty()).after(desired(), report(), Instant.EPOCH);
-        return new SourcePlanner(desired(), report(), memory, !holdsData);
+        return new SourcePlanner(desired(), report(), memory, !holdsData, sentApproval);
     }
 
     private SourcePlan plan() {
@@ -100,7 +101,37 @@ final class SourcePlannerTest {
         assertThat(refusal()).contains("expected abc", "got 'true'");
 
         replace = Optional.of("abc");
-        assertThat(plan()).isEqualTo(new Order(List.of("REPLACE", "abc"), Optional.of(DesiredSource.REPLACE_DATA)));
+        assertThat(plan()).isEqualTo(new Order(List.of("REPLACE", "abc"), Optional.of("abc")));
+    }
+
+    @Test
+    void a_sent_approval_stays_until_the_master_reports_its_effect() {
+        replace = Optional.of("abc");
+        sentApproval = replace;
+        for (Stage unchanged : List.of(Stage.NONE, Stage.FOLLOWING)) {
+            stage = unchanged;
+            assertThat(plan()).isInstanceOf(Order.class);
+        }
+
+        stage = Stage.AWAITING;
+        assertThat(plan()).isEqualTo(new Withdraw(DesiredSource.REPLACE_DATA, Optional.empty()));
+    }
+
+    @Test
+    void an_approval_is_not_refused_for_the_new_name_that_its_own_full_sync_gave_the_data() {
+        replace = Optional.of("old");
+        assertThat(refusal()).contains("expected abc", "got 'old'");
+
+        sentApproval = replace;
+        assertThat(plan()).isEqualTo(new Withdraw(DesiredSource.REPLACE_DATA, Optional.empty()));
+    }
+
+    @Test
+    void an_approval_that_a_failover_has_undone_is_refused() {
+        stage = Stage.NONE;
+        replace = Optional.of("old");
+        sentApproval = replace;
+        assertThat(refusal()).contains("expected abc", "got 'old'");
     }
 
     @Test
@@ -110,7 +141,7 @@ final class SourcePlannerTest {
         assertThat(plan()).isEqualTo(Order.of("UNLINK"));
 
         token = "";
-        assertThat(plan()).isEqualTo(new Order(List.of("REPLACE", "abc"), Optional.of(DesiredSource.REPLACE_DATA)));
+        assertThat(plan()).isEqualTo(new Order(List.of("REPLACE", "abc"), Optional.of("abc")));
     }
 
     @Test

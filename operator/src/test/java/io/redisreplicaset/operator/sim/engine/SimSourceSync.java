@@ -35,6 +35,7 @@ final class SimSourceSync {
     private @Nullable RespConnection connection;
     private long notBefore;
     private String refusal = "";
+    private Optional<String> sentApproval = Optional.empty();
 
     SimSourceSync(World world, SimCluster cluster) {
         this.world = world;
@@ -47,6 +48,7 @@ final class SimSourceSync {
             return;
         }
         DesiredSource desired = resource.desired();
+        sentApproval = sentApproval.filter(_ -> desired.replaceData().isPresent());
         SourceMemory before = SourceMemory.of(resource.status());
         Optional<NodeStatus> master =
                 view.servingMaster().filter(_ -> view.record().attempt().isEmpty());
@@ -57,7 +59,7 @@ final class SimSourceSync {
         SourceReport report = SavedCutover.report(view, master.get(), before);
         SourceMemory memory = before.after(desired, report, view.now());
         var planner = new SourcePlanner(
-                desired, report, memory, master.get().history().empty());
+                desired, report, memory, master.get().history().empty(), sentApproval);
         SourceStatusReport.of(planner, refusal).ifPresent(present -> store(present, before, memory, view));
         refusal = "";
         execute(planner.next(), view);
@@ -74,18 +76,22 @@ final class SimSourceSync {
             case SourcePlan.Withdraw(String annotation, Optional<Action.Emit> event) -> {
                 event.ifPresent(
                         emit -> world.trace().add(cluster.name(), emit.reason().name(), emit.message()));
-                resource.withdraw(annotation);
+                if (event.isPresent()) {
+                    resource.refuse(annotation);
+                } else {
+                    resource.remove(annotation);
+                }
             }
-            case SourcePlan.Order(List<String> words, Optional<String> usesUp) -> {
+            case SourcePlan.Order(List<String> words, Optional<String> approval) -> {
                 world.trace().add(cluster.name(), "command", "SOURCE " + String.join(" ", words));
-                send(view, words, usesUp);
+                send(view, words, approval);
             }
             case SourcePlan.Link(SourceAccess.Known access) ->
                 send(view, List.of("LINK", Sealing.seal(Scenario.PASSWORD, access.text())), Optional.empty());
         }
     }
 
-    private void send(ClusterView view, List<String> words, Optional<String> usesUp) {
+    private void send(ClusterView view, List<String> words, Optional<String> approval) {
         long epoch = view.record().master().orElseThrow().epoch();
         List<String> command = new ArrayList<>(List.of("REPLICASET", "SOURCE", cluster.setId(), Long.toString(epoch)));
         command.addAll(words);
@@ -94,17 +100,26 @@ final class SimSourceSync {
         connection.call(
                 List.of(SimLink.LOGIN, command),
                 cluster.intent().deadlines().command(),
-                replies -> answered(replies.getLast(), usesUp),
-                _ -> finish(RETRY_NANOS));
+                replies -> answered(replies.getLast(), approval),
+                _ -> {
+                    noteSent(approval);
+                    finish(RETRY_NANOS);
+                });
     }
 
-    private void answered(RespValue reply, Optional<String> usesUp) {
+    private void noteSent(Optional<String> approval) {
+        if (approval.isPresent()) {
+            sentApproval = approval;
+        }
+    }
+
+    private void answered(RespValue reply, Optional<String> approval) {
         if (reply instanceof RespValue.Failure(String error)) {
             world.trace().add(cluster.name(), "refusal", error);
             refusal = error;
             finish(RETRY_NANOS);
         } else {
-            usesUp.ifPresent(resource::remove);
+            noteSent(approval);
             finish(COOLDOWN_NANOS);
         }
     }

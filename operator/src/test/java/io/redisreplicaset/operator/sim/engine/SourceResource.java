@@ -74,8 +74,8 @@ final class SourceResource {
         return refusedName.isPresent() && !refusedName.equals(dataName());
     }
 
-    /// Removes an annotation that the operator has refused, or whose request is done.
-    void withdraw(String annotation) {
+    /// Removes an annotation that the operator has refused.
+    void refuse(String annotation) {
         if (annotation.equals(DesiredSource.REPLACE_DATA)) {
             refusedName = Optional.ofNullable(annotations.get(annotation));
         }
