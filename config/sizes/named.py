@@ -13,6 +13,7 @@ CASES = (
     Case("script-lrange", scripts.read(Data("list", 30_000, 1000))),
     Case("script-store", scripts.store(Data("string", 1, 18_900_000)), ("quorum",)),
     Case("multi-drain", writes.drain(QUEUE), BOTH),
+    Case("multi-drain-keys", writes.drain(Data("string", 590_000, 10)), BOTH),
     Case("multi-set", writes.transaction(Data("string", 25_000, 1000)), MODES),
     Case("multi-small", writes.transaction(Data("string", 150_000, 10)), ("aof",)),
     Case("publish", fan_out.publish(Data("string", 1, 100_000), 500), BOTH),

@@ -23,12 +23,15 @@ public final class Request {
     /// can be twice as large as its bytes, and is copied again into error messages.
     public static final int MAX_TEXT_BYTES = 64 * 1024;
 
+    /// The heap of an argument's offset and length.
+    public static final int INDEX_BYTES = 2 * Integer.BYTES;
+
     private static final byte[] NOTHING = {};
 
     private byte[] buffer = NOTHING;
     private int count;
-    private int[] offsets = new int[8];
-    private int[] lengths = new int[8];
+    private int[] offsets;
+    private int[] lengths;
     private long argumentBytes;
     private int rawOffset;
     private int rawLength;
@@ -39,6 +42,15 @@ public final class Request {
     private boolean ownsBuffer;
 
     private List<OffHeapArgument> offHeap = List.of();
+
+    public Request() {
+        this(8);
+    }
+
+    private Request(int capacity) {
+        offsets = new int[capacity];
+        lengths = new int[capacity];
+    }
 
     /// Creates a request from a copy of the arguments.
     public static Request of(byte[]... arguments) {
@@ -96,6 +108,17 @@ public final class Request {
         offsets[count] = offset;
         lengths[count++] = length;
         argumentBytes += length;
+    }
+
+    /// Uses a parser's arrays as the arguments, until its next request. `start` is added to the offsets in place.
+    void borrow(int[] parsedOffsets, int[] parsedLengths, int parsedCount, int start) {
+        offsets = parsedOffsets;
+        lengths = parsedLengths;
+        count = parsedCount;
+        for (int i = 0; i < parsedCount; i++) {
+            parsedOffsets[i] += start;
+            argumentBytes += parsedLengths[i];
+        }
     }
 
     /// Records where the request's raw bytes are in the buffer. `large` lists the arguments that are stored off-heap.
@@ -260,7 +283,7 @@ public final class Request {
     public Request onHeap() {
         byte[] copy = new byte[Math.toIntExact(wireLength())];
         writeWireBytes(ByteBuffer.wrap(copy)::put);
-        Request result = new Request();
+        Request result = new Request(count);
         result.begin(copy);
         int shift = -rawOffset;
         for (int i = 0; i < count; i++) {
@@ -352,7 +375,7 @@ public final class Request {
     /// Returns a copy that stays valid when the query buffer is reused. Large off-heap arguments are shared instead
     /// of copied, so the caller must [#release] the copy.
     public Request detach() {
-        Request copy = new Request();
+        Request copy = new Request(count);
         copy.begin(ownsBuffer ? buffer : new byte[Math.toIntExact(bufferedBytes())]);
         copy.ownsBuffer = true;
         int at = 0;

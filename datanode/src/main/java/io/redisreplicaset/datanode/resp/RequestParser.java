@@ -19,11 +19,10 @@ public final class RequestParser {
     /// usually a key or subcommand, always stay in the query buffer.
     private static final int FIRST_OFF_HEAP_INDEX = 2;
 
-    /// The arrays of argument offsets and lengths are reused for the next request, unless they have grown beyond
-    /// this many entries.
-    private static final int KEPT_ARGUMENTS = 1024;
+    /// The length of an empty argument on the wire.
+    private static final int MIN_ARGUMENT_BYTES = 6;
 
-    /// The argument array capacity retained while idle. Each slot costs 16 bytes on each of thousands of connections.
+    /// The argument array capacity retained while idle, on each of thousands of connections.
     private static final int IDLE_ARGUMENTS = 16;
 
     private final Request request = new Request();
@@ -223,6 +222,9 @@ public final class RequestParser {
                 divertIfLarge(buffer, from + position, to);
                 return false;
             }
+            if (relativeCount == relativeOffsets.length) {
+                growArguments(to - from - position);
+            }
             addArgument(buffer, from);
         }
         finish(buffer, from);
@@ -264,16 +266,19 @@ public final class RequestParser {
     }
 
     // The arguments parsed so far. Their offsets are relative to the request's start, because the caller may move an
-    // incomplete request within its buffer.
+    // incomplete request within its buffer. A complete request borrows the two arrays.
     private int relativeCount;
     private int[] relativeOffsets = new int[8];
     private int[] relativeLengths = new int[8];
 
+    /// Grows the arrays in one step if the rest of the request has arrived. An announced count alone allocates nothing.
+    private void growArguments(int unparsedBytes) {
+        int more = Math.min(argumentsMissing, Math.max(relativeCount, unparsedBytes / MIN_ARGUMENT_BYTES + 1));
+        relativeOffsets = Arrays.copyOf(relativeOffsets, relativeCount + more);
+        relativeLengths = Arrays.copyOf(relativeLengths, relativeCount + more);
+    }
+
     private void addArgument(byte[] buffer, int from) {
-        if (relativeCount == relativeOffsets.length) {
-            relativeOffsets = Arrays.copyOf(relativeOffsets, relativeCount * 2);
-            relativeLengths = Arrays.copyOf(relativeLengths, relativeCount * 2);
-        }
         relativeOffsets[relativeCount] = position;
         relativeLengths[relativeCount++] = bulkLength;
         position += bulkLength - divertedLength + 2;
@@ -285,17 +290,11 @@ public final class RequestParser {
 
     private void finish(byte[] buffer, int from) {
         request.begin(buffer);
-        for (int i = 0; i < relativeCount; i++) {
-            request.add(from + relativeOffsets[i], relativeLengths[i]);
-        }
+        request.borrow(relativeOffsets, relativeLengths, relativeCount, from);
         request.locate(from, position, isCanonical, offHeap.arguments());
         consumed = position;
         position = 0;
         isInArray = false;
-        if (relativeOffsets.length > KEPT_ARGUMENTS) {
-            relativeOffsets = new int[8];
-            relativeLengths = new int[8];
-        }
     }
 
     private int arrayLength(byte[] buffer, int from, int lineEnd) {

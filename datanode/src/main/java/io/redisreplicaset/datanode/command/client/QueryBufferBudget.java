@@ -12,8 +12,6 @@ public final class QueryBufferBudget {
     /// The fixed heap overhead of one stored request, excluding its arguments.
     private static final int REQUEST_BYTES = 256;
 
-    private static final int ARGUMENT_BYTES = 8;
-
     private static final int SMALL_PART = 8;
     private static final int SMALL_BYTES = 64 * 1024;
     private static final int LOGIN_BYTES = 512;
@@ -157,7 +155,7 @@ public final class QueryBufferBudget {
     }
 
     private static long sizeOf(Request request) {
-        return REQUEST_BYTES + (long) request.count() * ARGUMENT_BYTES + request.heapBytes();
+        return REQUEST_BYTES + (long) request.count() * Request.INDEX_BYTES + request.heapBytes();
     }
 
     public long takenBytes() {

@@ -17,6 +17,8 @@ final class RequestQueue {
     /// Below this size, a request is always copied into a block.
     private static final int BLOCK_BYTES = 128 * 1024;
 
+    private static final byte[] NO_BYTES = {};
+
     private sealed interface Part {}
 
     /// Whole requests.
@@ -32,6 +34,12 @@ final class RequestQueue {
     private final RespWriter open = new RespWriter(256);
 
     private int largestBlockBytes;
+    private int largestCount;
+
+    /// Holds one block at a time, from the first visit until [#clear]. A copy for each would take unreserved heap.
+    private byte[] visited = NO_BYTES;
+
+    private final RequestParser parser = new RequestParser();
 
     RequestQueue(QueryBufferBudget budget) {
         this.budget = budget;
@@ -57,7 +65,9 @@ final class RequestQueue {
             addBlock(request.buffer(), request.rawOffset(), request.rawLength());
         } else {
             parts.add(new Kept(budget.keep(request)));
+            return;
         }
+        largestCount = Math.max(largestCount, request.count());
     }
 
     private void addBlock(byte[] bytes, int offset, int length) {
@@ -69,9 +79,9 @@ final class RequestQueue {
         largestBlockBytes = Math.max(largestBlockBytes, length);
     }
 
-    /// The heap that [#forEach] and [#drain] need.
-    int largestBlockBytes() {
-        return largestBlockBytes;
+    /// The heap that [#forEach] and [#drain] still need.
+    long heapBytesToVisit() {
+        return visited.length < largestBlockBytes ? largestBlockBytes + (long) largestCount * Request.INDEX_BYTES : 0;
     }
 
     /// Visits each request, which is valid only during its visit.
@@ -100,22 +110,29 @@ final class RequestQueue {
         parse(open.buffer(), open.length(), visitor);
     }
 
-    private static void visit(Part part, Consumer<Request> visitor, boolean frees) {
+    private void visit(Part part, Consumer<Request> visitor, boolean frees) {
         switch (part) {
             case Kept(Request request) -> visitor.accept(request);
             case Block(Chunks chunks) -> {
-                ByteBuffer copy = ByteBuffer.allocate((int) chunks.bytes());
+                if (visited.length < largestBlockBytes) {
+                    replaceVisited(new byte[largestBlockBytes]);
+                }
+                ByteBuffer copy = ByteBuffer.wrap(visited);
                 chunks.asByteBuffers().forEach(copy::put);
                 if (frees) {
                     chunks.clear();
                 }
-                parse(copy.array(), copy.capacity(), visitor);
+                parse(visited, copy.position(), visitor);
             }
         }
     }
 
-    private static void parse(byte[] bytes, int length, Consumer<Request> visitor) {
-        RequestParser parser = new RequestParser();
+    private void replaceVisited(byte[] next) {
+        budget.resized(visited.length, next.length);
+        visited = next;
+    }
+
+    private void parse(byte[] bytes, int length, Consumer<Request> visitor) {
         parser.limits(length, true);
         for (int at = 0; parser.parse(bytes, at, length); at += parser.consumed()) {
             visitor.accept(parser.request());
@@ -139,5 +156,6 @@ final class RequestQueue {
             free(parts.removeFirst());
         }
         clearOpen();
+        replaceVisited(NO_BYTES);
     }
 }

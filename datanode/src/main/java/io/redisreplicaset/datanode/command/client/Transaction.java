@@ -119,8 +119,8 @@ public final class Transaction {
     }
 
     /// The heap that visiting the commands needs.
-    public int heapBytesToRun() {
-        return requests.largestBlockBytes();
+    public long heapBytesToRun() {
+        return requests.heapBytesToVisit();
     }
 
     /// Visits the commands in order, up to one that failed to queue. A request is valid only during its visit.

@@ -4,6 +4,7 @@ import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.management.ThreadMXBean;
 import io.redisreplicaset.datanode.buffer.BufferMemory;
 import io.redisreplicaset.datanode.buffer.CountingMemory;
 import io.redisreplicaset.datanode.buffer.SharedBytes;
@@ -12,10 +13,15 @@ import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.resp.Request;
+import io.redisreplicaset.datanode.resp.RequestParser;
+import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class TransactionTest {
     private static final CommandSpec GET = define(CommandGroup.GENERIC, "get", 2, "1.0.0", "")
@@ -49,6 +55,31 @@ final class TransactionTest {
         }
 
         assertThat(effects.size()).isEqualTo(70_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 40})
+    void routing_and_running_commands_with_many_arguments_allocates_only_the_reserved_heap(int argumentBytes) {
+        int count = 300_000;
+        String argument = "$" + argumentBytes + "\r\n" + "x".repeat(argumentBytes) + "\r\n";
+        byte[] wire = ("*" + count + "\r\n" + argument.repeat(count)).getBytes(StandardCharsets.US_ASCII);
+        RequestParser parser = new RequestParser();
+        assertThat(parser.parse(wire, 0, wire.length)).isTrue();
+        Transaction large = new Transaction(new QueryBufferBudget(Long.MAX_VALUE, new CountingMemory()));
+        for (int i = 0; i < 3; i++) {
+            large.queue(GET, parser.request());
+        }
+        long reserved = large.heapBytesToRun();
+        List<Integer> counts = new ArrayList<>();
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+
+        long before = threads.getCurrentThreadAllocatedBytes();
+        large.forEach((_, request) -> counts.add(request.count()));
+        large.drain(() -> false, (_, request) -> counts.add(request.count()));
+        long allocated = threads.getCurrentThreadAllocatedBytes() - before;
+
+        assertThat(counts).hasSize(6).containsOnly(count);
+        assertThat(allocated).isLessThan(reserved + SharedBytes.MIN_BYTES);
     }
 
     @Test
