@@ -141,7 +141,7 @@ public final class SourceSync {
             }
             case SourcePlan.Order(List<String> words, Optional<String> approval) -> {
                 backoff = send(plan, view, _ -> words);
-                if (approval.isPresent() && masterError().isEmpty()) {
+                if (approval.isPresent() && backoff.isEmpty()) {
                     sentApproval = approval;
                     // A report from before the command must not restart the full sync.
                     backoff = Optional.of(new Backoff(plan, "", clock.instant().plus(RETRY)));

@@ -16,7 +16,7 @@ import java.util.Optional;
 /// server. The operator's view may be stale, so the master rechecks any command that could lose data.
 ///
 /// @param isEmpty whether the master has neither keys nor functions
-/// @param sentApproval the last value of `replace-data` that this operator sent, unless the master refused it
+/// @param sentApproval the last value of `replace-data` that a master has accepted from this operator
 public record SourcePlanner(
         DesiredSource desired,
         SourceReport report,

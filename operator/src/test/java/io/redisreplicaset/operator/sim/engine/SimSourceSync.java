@@ -101,16 +101,7 @@ final class SimSourceSync {
                 List.of(SimLink.LOGIN, command),
                 cluster.intent().deadlines().command(),
                 replies -> answered(replies.getLast(), approval),
-                _ -> {
-                    noteSent(approval);
-                    finish(RETRY_NANOS);
-                });
-    }
-
-    private void noteSent(Optional<String> approval) {
-        if (approval.isPresent()) {
-            sentApproval = approval;
-        }
+                _ -> finish(RETRY_NANOS));
     }
 
     private void answered(RespValue reply, Optional<String> approval) {
@@ -119,7 +110,7 @@ final class SimSourceSync {
             refusal = error;
             finish(RETRY_NANOS);
         } else {
-            noteSent(approval);
+            sentApproval = approval.or(() -> sentApproval);
             finish(COOLDOWN_NANOS);
         }
     }
