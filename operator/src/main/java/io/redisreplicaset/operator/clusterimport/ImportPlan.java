@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /// The next step of an import.
 ///
@@ -30,6 +31,14 @@ public record ImportPlan(
 
     public SourceState state() {
         return Objects.requireNonNull(status.state());
+    }
+
+    /// The data name in each order to replace a shard's data, for [ImportView#sentApprovals].
+    public Map<Integer, String> approvals() {
+        return orders.entrySet().stream()
+                .filter(order -> order.getValue().getFirst().equals(ImportPlanner.REPLACE))
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, order -> order.getValue().getLast()));
     }
 
     ImportPlan surveying(SourceSurvey.Kind kind) {

@@ -10,16 +10,20 @@ import io.redisreplicaset.operator.source.SourceOrigin;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.SourceOutlook;
 import io.redisreplicaset.operator.topology.model.SourceReport;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/// Decides the next step of an import. It has no memory besides `status.source`, so the operator may restart at
-/// any point.
+/// Decides the next step of an import. Its state is in `status.source`, so the operator may restart at any point.
+/// A restart forgets only [ImportView#sentApprovals], and the user may then have to approve again.
 public final class ImportPlanner {
+    static final String REPLACE = "REPLACE";
+
     private static final List<String> CANCEL = List.of("CUTOVER", "cancel");
 
     private final ImportView view;
@@ -85,14 +89,50 @@ public final class ImportPlanner {
         if (current.isEmpty()) {
             return plan;
         }
+        if (!view.sentApprovals().isEmpty()) {
+            return replaceShards(plan, this::ignoresSentApproval);
+        }
         if (!current.get().equals(name)) {
             String why = "replace-data: expected " + current.get() + " (status.source.dataName), got '" + name + "'";
             return plan.withdrawing(DesiredSource.REPLACE_DATA, Optional.of(Action.emit(Reason.SOURCE_REFUSED, why)));
         }
-        return plan.ordering(orders(
-                        shard -> shard.isCutOver() ? stored.cutover().isEmpty() : shard.isStuck(),
-                        report -> List.of("REPLACE", report.dataName())))
-                .withdrawing(DesiredSource.REPLACE_DATA, Optional.empty());
+        return replaceShards(
+                plan, (_, shard) -> shard.isCutOver() ? stored.cutover().isEmpty() : shard.isStuck());
+    }
+
+    private boolean ignoresSentApproval(int index, ImportShard shard) {
+        return shard.report().stage() != SourceReport.Stage.AWAITING
+                && shard.report().dataName().equals(view.sentApprovals().get(index));
+    }
+
+    /// The annotation stays until no shard needs the order, so a lost one is repeated and the status shows the effect.
+    private ImportPlan replaceShards(ImportPlan plan, BiPredicate<Integer, ImportShard> needsOrder) {
+        Map<Integer, List<String>> orders = new HashMap<>();
+        for (Map.Entry<Integer, ImportShard> shard : view.followers().entrySet()) {
+            if (needsOrder.test(shard.getKey(), shard.getValue())) {
+                if (mayCopyPreviousSource(shard.getKey(), shard.getValue())) {
+                    return plan;
+                }
+                orders.put(
+                        shard.getKey(),
+                        List.of(REPLACE, shard.getValue().report().dataName()));
+            }
+        }
+        return orders.isEmpty()
+                ? plan.withdrawing(DesiredSource.REPLACE_DATA, Optional.empty())
+                : plan.ordering(orders);
+    }
+
+    /// With earlier settings, a shard would use the approval to copy the previous source.
+    private boolean mayCopyPreviousSource(int index, ImportShard shard) {
+        String token = shard.report().token();
+        boolean areMastersCurrent =
+                view.survey().isPresent() && source.problem().isEmpty();
+        return !token.isEmpty() && !(areMastersCurrent && token.equals(tokenOf(index)));
+    }
+
+    private String tokenOf(int index) {
+        return view.tokens().apply(source.masters().get(index));
     }
 
     // ---- Before the cut-over has begun: it may still fail without consequences
@@ -250,9 +290,7 @@ public final class ImportPlanner {
     private boolean mirrorsSource() {
         return view.followers().entrySet().stream().allMatch(shard -> {
             SourceReport report = shard.getValue().report();
-            return report.link() == SourceReport.Link.UP
-                    && report.token()
-                            .equals(view.tokens().apply(source.masters().get(shard.getKey())));
+            return report.link() == SourceReport.Link.UP && report.token().equals(tokenOf(shard.getKey()));
         });
     }
 

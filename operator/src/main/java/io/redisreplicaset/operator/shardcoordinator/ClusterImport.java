@@ -52,6 +52,11 @@ final class ClusterImport implements AutoCloseable {
     private final SourceSecrets secrets;
     private final Map<Integer, Sent> lastSent = new HashMap<>();
 
+    /// The value of `replace-data` to which [#sentApprovals] belong.
+    private Optional<String> approval = Optional.empty();
+
+    private final Map<Integer, String> sentApprovals = new HashMap<>();
+
     /// Whether the shards recognise a closure that names this set, as of the last reconcile in which one reported.
     private boolean namesClosure;
 
@@ -98,6 +103,10 @@ final class ClusterImport implements AutoCloseable {
                     .allMatch(shard -> shard.report().record().isKept());
         }
         DesiredSource desired = DesiredSource.of(spec, annotations, source -> access(set, source));
+        if (!desired.replaceData().equals(approval)) {
+            approval = desired.replaceData();
+            sentApprovals.clear();
+        }
         return Optional.of(ImportPlanner.plan(new ImportView(
                 desired,
                 stored,
@@ -108,6 +117,7 @@ final class ClusterImport implements AutoCloseable {
                         .filter(index -> !shards.containsKey(index))
                         .toList(),
                 slots(set),
+                Map.copyOf(sentApprovals),
                 master -> spec != null
                                 && access(set, spec.at(master), runtime.importerId())
                                         instanceof SourceAccess.Known known
@@ -182,6 +192,7 @@ final class ClusterImport implements AutoCloseable {
         for (RuntimeShard shard : set.shards()) {
             Optional.ofNullable(plan.orders().get(shard.index())).ifPresent(words -> send(shard, words, now));
         }
+        sentApprovals.putAll(plan.approvals());
         if (plan.state() != stored(set.resource()).state()) {
             SourceStatusReport.event(stored(set.resource()).state(), plan.state(), plan.message())
                     .ifPresent(runtime::emit);

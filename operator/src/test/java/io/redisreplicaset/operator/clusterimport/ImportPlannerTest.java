@@ -45,6 +45,7 @@ final class ImportPlannerTest {
 
     private final Map<String, String> annotations = new HashMap<>();
     private final Map<Integer, ImportShard> shards = new HashMap<>(Map.of(0, following("a"), 1, following("b")));
+    private final Map<Integer, String> sentApprovals = new HashMap<>();
     private @Nullable SourceSpec spec = SpecYaml.shardedSet("orders", "{shards: 2, source: {host: c}}")
             .getSpec()
             .source();
@@ -64,7 +65,15 @@ final class ImportPlannerTest {
         return shard(master, Link.UP, 0, Cutover.NONE);
     }
 
+    private static ImportShard following(String master, String dataName) {
+        return shard(master, Link.UP, 0, Cutover.NONE, dataName);
+    }
+
     private static ImportShard shard(String master, Link link, long lag, Cutover cutover) {
+        return shard(master, link, lag, cutover, "of-" + master);
+    }
+
+    private static ImportShard shard(String master, Link link, long lag, Cutover cutover, String dataName) {
         String kind = cutover == Cutover.NONE ? "" : "safe";
         var report = new SourceReport(
                 Stage.FOLLOWING,
@@ -76,7 +85,7 @@ final class ImportPlannerTest {
                 cutover,
                 kind,
                 "",
-                "of-" + master,
+                dataName,
                 false,
                 SourceRecord.NONE,
                 SourceOutlook.NONE);
@@ -115,11 +124,13 @@ final class ImportPlannerTest {
                 shards,
                 Stream.of(0, 1).filter(index -> !shards.containsKey(index)).toList(),
                 slots,
+                Map.copyOf(sentApprovals),
                 Master::host,
                 index -> "orders-s" + index,
                 Instant.EPOCH));
         origin = plan.origin().or(() -> origin);
         stored = plan.status();
+        sentApprovals.putAll(plan.approvals());
         return plan;
     }
 
@@ -264,6 +275,43 @@ final class ImportPlannerTest {
         assertThat(refusal(after(Kind.READ))).contains("got 'guessed'");
         annotations.put(DesiredSource.REPLACE_DATA, String.valueOf(stored.dataName()));
         assertThat(after(Kind.READ).orders()).isEqualTo(Map.of(0, List.of("REPLACE", "done")));
+    }
+
+    private void approveAfterDivergence() {
+        shards.put(0, shard("a", Link.DIVERGED, 0, Cutover.NONE));
+        shards.put(1, shard("b", Link.DIVERGED, 0, Cutover.NONE));
+        assertThat(after(Kind.READ).state()).isEqualTo(SourceState.DIVERGED);
+        annotations.put(DesiredSource.REPLACE_DATA, String.valueOf(stored.dataName()));
+    }
+
+    @Test
+    void an_approval_stays_and_is_repeated_until_every_shard_has_used_it() {
+        approveAfterDivergence();
+        ImportPlan first = after(Kind.READ);
+        assertThat(first.orders()).containsOnlyKeys(0, 1);
+        assertThat(first.withdrawal()).isEmpty();
+
+        shards.put(0, following("a", "synced-a"));
+        ImportPlan second = after(Kind.READ);
+        assertThat(second.orders()).isEqualTo(Map.of(1, List.of("REPLACE", "of-b")));
+        assertThat(second.withdrawal()).isEmpty();
+
+        shards.put(1, following("b", "synced-b"));
+        assertThat(after(Kind.READ).withdrawal().orElseThrow().event()).isEmpty();
+    }
+
+    @Test
+    void an_approval_that_comes_with_another_source_is_not_used_on_the_previous_one() {
+        approveAfterDivergence();
+        assertThat(step(Optional.empty()).orders()).as("before its survey").isEmpty();
+
+        shards.put(0, shard("previous", Link.DIVERGED, 0, Cutover.NONE, "of-a"));
+        ImportPlan unlinked = after(Kind.READ);
+        assertThat(unlinked.orders()).isEmpty();
+        assertThat(unlinked.withdrawal()).isEmpty();
+
+        shards.put(0, shard("a", Link.DIVERGED, 0, Cutover.NONE));
+        assertThat(after(Kind.READ).orders()).containsOnlyKeys(0, 1);
     }
 
     @Test

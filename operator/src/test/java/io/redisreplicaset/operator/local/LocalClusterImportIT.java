@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class LocalClusterImportIT {
     /// Counters in the slots 5061 and 12182, one on each master of the source.
     private static final List<String> KEYS = List.of("bar", "foo");
+
+    private static final String ADVICE = "Both annotations go on the sharded set";
 
     private final RealRedisCluster source = new RealRedisCluster();
     private final Pace pace = new Pace(Duration.ofMillis(1)).slowDown();
@@ -71,6 +74,49 @@ final class LocalClusterImportIT {
         } finally {
             set.stop();
         }
+    }
+
+    @Test
+    void each_empty_restart_of_a_source_master_takes_one_approval(@TempDir Path directory) throws Exception {
+        source.start(directory, Map.of());
+        RunningSet.save(directory, spec(""));
+        RunningSet set = RunningSet.startOn(directory, FreePorts.findConsecutive(3 * LocalOptions.SHARD_OFFSET));
+        try {
+            set.awaitPrinted("The shards follow all masters");
+            for (int round = 0; round < 2; round++) {
+                await().atMost(RunningSet.TIMEOUT).until(() -> source.second().ask("SET", "foo", "1"), "OK"::equals);
+                awaitSecondShardHasKeys(set, true);
+                set.skipOutput();
+                source.second().killAndStart();
+                set.awaitPrinted(ADVICE);
+                awaitSecondShardHasKeys(set, true);
+
+                String name = advisedDataName(set);
+                set.skipOutput();
+                set.save(spec("redisreplicaset.io/replace-data: '" + name + "'"));
+                set.awaitPrinted("The shards follow all masters");
+                awaitSecondShardHasKeys(set, false);
+                assertThat(set.printed()).noneMatch(line -> line.contains("SourceRefused"));
+            }
+        } finally {
+            set.stop();
+        }
+    }
+
+    private static void awaitSecondShardHasKeys(RunningSet set, boolean hasKeys) {
+        int port = set.port() + 2 * LocalOptions.SHARD_OFFSET;
+        await().atMost(RunningSet.TIMEOUT)
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .until(() -> TestNodeClient.ask(port, "INFO", "keyspace").contains("db0:") == hasKeys);
+    }
+
+    private static String advisedDataName(RunningSet set) {
+        return Pattern.compile("replace-data=(\\w+).*" + ADVICE)
+                .matcher(String.join("\n", set.printed()))
+                .results()
+                .toList()
+                .getLast()
+                .group(1);
     }
 
     /// Increments a counter on whichever node has it, and returns the last acknowledged value.
