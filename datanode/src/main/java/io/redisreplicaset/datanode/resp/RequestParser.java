@@ -274,8 +274,15 @@ public final class RequestParser {
     /// Grows the arrays in one step if the rest of the request has arrived. An announced count alone allocates nothing.
     private void growArguments(int unparsedBytes) {
         int more = Math.min(argumentsMissing, Math.max(relativeCount, unparsedBytes / MIN_ARGUMENT_BYTES + 1));
-        relativeOffsets = Arrays.copyOf(relativeOffsets, relativeCount + more);
-        relativeLengths = Arrays.copyOf(relativeLengths, relativeCount + more);
+        ensureCapacity(relativeCount + more);
+    }
+
+    /// Lets requests of up to this many arguments be parsed without an allocation, until [#releaseRequest].
+    public void ensureCapacity(int arguments) {
+        if (arguments > relativeOffsets.length) {
+            relativeOffsets = Arrays.copyOf(relativeOffsets, arguments);
+            relativeLengths = Arrays.copyOf(relativeLengths, arguments);
+        }
     }
 
     private void addArgument(byte[] buffer, int from) {

@@ -36,7 +36,7 @@ final class RequestQueue {
     private int largestBlockBytes;
     private int largestCount;
 
-    /// Holds one block at a time, from the first visit until [#clear]. A copy for each would take unreserved heap.
+    /// Holds one block at a time, from the first visit to the end of [#drain]. Only one copy is reserved.
     private byte[] visited = NO_BYTES;
 
     private final RequestParser parser = new RequestParser();
@@ -108,6 +108,9 @@ final class RequestQueue {
             }
         }
         parse(open.buffer(), open.length(), visitor);
+        // A postponed transaction must not hold this memory while it waits for more.
+        replaceVisited(NO_BYTES);
+        parser.releaseRequest();
     }
 
     private void visit(Part part, Consumer<Request> visitor, boolean frees) {
@@ -116,6 +119,7 @@ final class RequestQueue {
             case Block(Chunks chunks) -> {
                 if (visited.length < largestBlockBytes) {
                     replaceVisited(new byte[largestBlockBytes]);
+                    parser.ensureCapacity(largestCount);
                 }
                 ByteBuffer copy = ByteBuffer.wrap(visited);
                 chunks.asByteBuffers().forEach(copy::put);

@@ -60,13 +60,13 @@ final class TransactionTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 40})
     void routing_and_running_commands_with_many_arguments_allocates_only_the_reserved_heap(int argumentBytes) {
-        int count = 300_000;
+        List<Integer> queued = List.of(300_000, 300_001, 300_002);
         String argument = "$" + argumentBytes + "\r\n" + "x".repeat(argumentBytes) + "\r\n";
-        byte[] wire = ("*" + count + "\r\n" + argument.repeat(count)).getBytes(StandardCharsets.US_ASCII);
         RequestParser parser = new RequestParser();
-        assertThat(parser.parse(wire, 0, wire.length)).isTrue();
         Transaction large = new Transaction(new QueryBufferBudget(Long.MAX_VALUE, new CountingMemory()));
-        for (int i = 0; i < 3; i++) {
+        for (int count : queued) {
+            byte[] wire = ("*" + count + "\r\n" + argument.repeat(count)).getBytes(StandardCharsets.US_ASCII);
+            assertThat(parser.parse(wire, 0, wire.length)).isTrue();
             large.queue(GET, parser.request());
         }
         long reserved = large.heapBytesToRun();
@@ -78,7 +78,10 @@ final class TransactionTest {
         large.drain(() -> false, (_, request) -> counts.add(request.count()));
         long allocated = threads.getCurrentThreadAllocatedBytes() - before;
 
-        assertThat(counts).hasSize(6).containsOnly(count);
+        assertThat(counts)
+                .hasSize(6)
+                .startsWith(queued.toArray(Integer[]::new))
+                .endsWith(queued.toArray(Integer[]::new));
         assertThat(allocated).isLessThan(reserved + SharedBytes.MIN_BYTES);
     }
 
