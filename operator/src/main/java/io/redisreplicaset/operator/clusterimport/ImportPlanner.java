@@ -90,32 +90,41 @@ public final class ImportPlanner {
             return plan;
         }
         if (!view.sentApprovals().isEmpty()) {
-            return replaceShards(plan, this::ignoresSentApproval);
+            return replaceShards(plan, this::needsApprovalAgain);
         }
         if (!current.get().equals(name)) {
-            String why = "replace-data: expected " + current.get() + " (status.source.dataName), got '" + name + "'";
-            return plan.withdrawing(DesiredSource.REPLACE_DATA, Optional.of(Action.emit(Reason.SOURCE_REFUSED, why)));
+            return refuseApproval(plan, "expected " + current.get() + " (status.source.dataName), got '" + name + "'");
         }
         return replaceShards(
                 plan, (_, shard) -> shard.isCutOver() ? stored.cutover().isEmpty() : shard.isStuck());
     }
 
-    private boolean ignoresSentApproval(int index, ImportShard shard) {
-        return shard.report().stage() != SourceReport.Stage.AWAITING
+    /// Whether a shard shows no effect of its order. No order is repeated during a cut-over, which keeps the data.
+    private boolean needsApprovalAgain(int index, ImportShard shard) {
+        return view.desired()
+                        .cutover()
+                        .filter(how -> how.startsWith(DesiredSource.FORCE))
+                        .isEmpty()
+                && stored.cutover().isEmpty()
+                && shard.report().stage() != SourceReport.Stage.AWAITING
                 && shard.report().dataName().equals(view.sentApprovals().get(index));
     }
 
     /// The annotation stays until no shard needs the order, so a lost one is repeated and the status shows the effect.
+    /// It never waits for the source, because it could then reach a shard that has diverged since the approval.
     private ImportPlan replaceShards(ImportPlan plan, BiPredicate<Integer, ImportShard> needsOrder) {
         Map<Integer, List<String>> orders = new HashMap<>();
         for (Map.Entry<Integer, ImportShard> shard : view.followers().entrySet()) {
-            if (needsOrder.test(shard.getKey(), shard.getValue())) {
-                if (mayCopyPreviousSource(shard.getKey(), shard.getValue())) {
-                    return plan;
+            int index = shard.getKey();
+            SourceReport report = shard.getValue().report();
+            if (needsOrder.test(index, shard.getValue())) {
+                if (!hasCurrentSource(index, report)) {
+                    return refuseApproval(
+                            plan,
+                            view.shardNames().apply(index)
+                                    + " has no master in spec.source yet. Approve again when the status asks for it");
                 }
-                orders.put(
-                        shard.getKey(),
-                        List.of(REPLACE, shard.getValue().report().dataName()));
+                orders.put(index, List.of(REPLACE, report.dataName()));
             }
         }
         return orders.isEmpty()
@@ -124,11 +133,18 @@ public final class ImportPlanner {
     }
 
     /// With earlier settings, a shard would use the approval to copy the previous source.
-    private boolean mayCopyPreviousSource(int index, ImportShard shard) {
-        String token = shard.report().token();
-        boolean areMastersCurrent =
-                view.survey().isPresent() && source.problem().isEmpty();
-        return !token.isEmpty() && !(areMastersCurrent && token.equals(tokenOf(index)));
+    private boolean hasCurrentSource(int index, SourceReport report) {
+        ClusterSourceStatus.Master master = stored.masters().get(index);
+        return master.equals(source.masters().get(index))
+                && view.survey().stream()
+                        .flatMap(survey -> survey.nodes().stream())
+                        .anyMatch(node -> node.id().equals(master.id()))
+                && (report.token().isEmpty() || report.token().equals(tokenOf(index)));
+    }
+
+    private static ImportPlan refuseApproval(ImportPlan plan, String why) {
+        return plan.withdrawing(
+                DesiredSource.REPLACE_DATA, Optional.of(Action.emit(Reason.SOURCE_REFUSED, "replace-data: " + why)));
     }
 
     private String tokenOf(int index) {

@@ -303,15 +303,35 @@ final class ImportPlannerTest {
     @Test
     void an_approval_that_comes_with_another_source_is_not_used_on_the_previous_one() {
         approveAfterDivergence();
-        assertThat(step(Optional.empty()).orders()).as("before its survey").isEmpty();
+        assertApprovalRefused(step(Optional.empty()));
 
-        shards.put(0, shard("previous", Link.DIVERGED, 0, Cutover.NONE, "of-a"));
-        ImportPlan unlinked = after(Kind.READ);
-        assertThat(unlinked.orders()).isEmpty();
-        assertThat(unlinked.withdrawal()).isEmpty();
+        nodes = List.of();
+        assertApprovalRefused(after(Kind.READ));
 
-        shards.put(0, shard("a", Link.DIVERGED, 0, Cutover.NONE));
+        nodes = List.of(node("other", LOW, 1), B);
+        assertApprovalRefused(after(Kind.READ));
+        assertApprovalRefused(after(Kind.READ));
+
+        shards.put(0, shard("other", Link.DIVERGED, 0, Cutover.NONE, "of-a"));
         assertThat(after(Kind.READ).orders()).containsOnlyKeys(0, 1);
+    }
+
+    private static void assertApprovalRefused(ImportPlan plan) {
+        assertThat(plan.orders()).isEmpty();
+        assertThat(refusal(plan)).contains("orders-s0 has no master in spec.source yet");
+    }
+
+    @Test
+    void a_lost_approval_is_not_repeated_after_a_forced_cutover() {
+        approveAfterDivergence();
+        assertThat(after(Kind.READ).approvals()).containsOnlyKeys(0, 1);
+
+        request("force:" + stored.dataName());
+        for (int round = 0; round < 2; round++) {
+            ImportPlan plan = after(Kind.READ);
+            assertThat(plan.approvals()).isEmpty();
+            assertThat(plan.withdrawal().orElseThrow().annotation()).isEqualTo(DesiredSource.REPLACE_DATA);
+        }
     }
 
     @Test
