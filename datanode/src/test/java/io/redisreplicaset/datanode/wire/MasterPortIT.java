@@ -270,8 +270,10 @@ final class MasterPortIT {
 
     @Test
     void clients_beyond_maxclients_are_rejected_with_an_error() throws IOException {
-        int max = 200;
-        try (MasterPortSet cluster = new MasterPortSet(directory, 1, "--maxclients", Integer.toString(max))) {
+        // The first client waits for a master while the others connect, and that wait grows with the detection timeout.
+        int max = 20;
+        try (MasterPortSet cluster = new MasterPortSet(
+                directory, 1, "--maxclients", Integer.toString(max), "--replicaset-detection-timeout", "10000")) {
             List<Wire> waiting = new ArrayList<>();
             try {
                 // The coordinator's connection and the INFO query below also count as clients.

@@ -200,8 +200,9 @@ final class SetTlsIT {
 
     @Test
     void more_clients_than_the_concurrent_handshake_limit_are_proxied() throws IOException {
-        Node master = start("preferred");
-        Node replica = start("preferred");
+        // The deadline of a handshake grows with the detection timeout, and a new JVM's first ones are slow.
+        Node master = start("preferred", "--replicaset-detection-timeout", "10000");
+        Node replica = start("preferred", "--replicaset-detection-timeout", "10000");
         join(master, replica);
         List<Wire> crowd = new ArrayList<>();
         try {
