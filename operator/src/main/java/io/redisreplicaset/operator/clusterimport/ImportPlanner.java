@@ -85,6 +85,9 @@ public final class ImportPlanner {
     }
 
     private ImportPlan replace(ImportPlan plan, String name) {
+        if (plan.status().cutover().startsWith(DesiredSource.FORCE)) {
+            return refuseApproval(plan, "a forced cut-over keeps the data that the shards have");
+        }
         Optional<String> current = view.dataName();
         if (current.isEmpty()) {
             return plan;
@@ -95,23 +98,22 @@ public final class ImportPlanner {
         if (!current.get().equals(name)) {
             return refuseApproval(plan, "expected " + current.get() + " (status.source.dataName), got '" + name + "'");
         }
-        return replaceShards(
-                plan, (_, shard) -> shard.isCutOver() ? stored.cutover().isEmpty() : shard.isStuck());
+        return replaceShards(plan, (_, shard) -> mayNeedApproval(shard));
     }
 
-    /// Whether a shard shows no effect of its order. No order is repeated during a cut-over, which keeps the data.
+    /// Whether a shard shows no effect of the order that was sent to it.
     private boolean needsApprovalAgain(int index, ImportShard shard) {
-        return view.desired()
-                        .cutover()
-                        .filter(how -> how.startsWith(DesiredSource.FORCE))
-                        .isEmpty()
-                && stored.cutover().isEmpty()
+        return mayNeedApproval(shard)
                 && shard.report().stage() != SourceReport.Stage.AWAITING
                 && shard.report().dataName().equals(view.sentApprovals().get(index));
     }
 
+    private boolean mayNeedApproval(ImportShard shard) {
+        return shard.isCutOver() ? stored.cutover().isEmpty() : shard.isStuck();
+    }
+
     /// The annotation stays until no shard needs the order, so a lost one is repeated and the status shows the effect.
-    /// It never waits for the source, because it could then reach a shard that has diverged since the approval.
+    /// A source that is not ready causes a refusal, because its repair may make further shards diverge.
     private ImportPlan replaceShards(ImportPlan plan, BiPredicate<Integer, ImportShard> needsOrder) {
         Map<Integer, List<String>> orders = new HashMap<>();
         for (Map.Entry<Integer, ImportShard> shard : view.followers().entrySet()) {
@@ -122,7 +124,8 @@ public final class ImportPlanner {
                     return refuseApproval(
                             plan,
                             view.shardNames().apply(index)
-                                    + " has no master in spec.source yet. Approve again when the status asks for it");
+                                    + " is not linked to a reachable master of spec.source. Repair the source or"
+                                    + " wait for the link, and approve again");
                 }
                 orders.put(index, List.of(REPLACE, report.dataName()));
             }

@@ -86,7 +86,8 @@ record ImportProgress(SourceState state, String message) {
                         name + " keeps its data: " + report.error()
                                 + view.dataName()
                                         .map(dataName -> ". " + new DataAdvice(report.outlook(), dataName).forDiverged()
-                                                + ". Both annotations go on the sharded set")
+                                                + ". Both annotations go on the sharded set, and replace-data erases"
+                                                + " every shard that has diverged or fails to follow")
                                         .orElse("")));
             case SYNC ->
                 Optional.of(new ImportProgress(SourceState.COPYING, name + " is doing a full sync from " + address));

@@ -318,7 +318,28 @@ final class ImportPlannerTest {
 
     private static void assertApprovalRefused(ImportPlan plan) {
         assertThat(plan.orders()).isEmpty();
-        assertThat(refusal(plan)).contains("orders-s0 has no master in spec.source yet");
+        assertThat(refusal(plan)).contains("orders-s0 is not linked to a reachable master of spec.source");
+    }
+
+    @Test
+    void an_approval_that_comes_with_a_forced_cutover_is_refused() {
+        approveAfterDivergence();
+        request("force:" + stored.dataName());
+
+        ImportPlan plan = after(Kind.READ);
+        assertThat(plan.approvals()).isEmpty();
+        assertThat(refusal(plan)).contains("a forced cut-over keeps the data");
+    }
+
+    @Test
+    void a_lost_approval_is_repeated_while_a_safe_cutover_waits_for_it() {
+        beginSafely();
+        shards.put(0, shard("a", Link.DIVERGED, 0, Cutover.NONE));
+        assertThat(after(Kind.CLOSE).message()).contains("replace-data=", "every shard that");
+        annotations.put(DesiredSource.REPLACE_DATA, String.valueOf(stored.dataName()));
+        assertThat(after(Kind.CLOSE).approvals()).containsOnlyKeys(0);
+
+        assertThat(after(Kind.CLOSE).approvals()).containsOnlyKeys(0);
     }
 
     @Test
