@@ -16,17 +16,21 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.RedisClusterClient;
 import redis.clients.jedis.exceptions.JedisException;
 
 /// Archives a sharded set through a failover and a resharding, and restores it to its cuts.
+@ExtendWith(OneAtATime.class)
 final class LocalShardedArchiveIT {
     private static final int NODES = 3;
 
@@ -125,7 +129,11 @@ final class LocalShardedArchiveIT {
 
     /// Sets both keys to 1, 2 and so on. Repeating a write does no harm.
     private void count() {
-        try (RedisClusterClient client = RedisClusterClient.create(new HostAndPort(LocalSet.HOST, set.port()))) {
+        try (RedisClusterClient client = RedisClusterClient.builder()
+                .nodes(Set.of(new HostAndPort(LocalSet.HOST, set.port())))
+                .clientConfig(
+                        DefaultJedisClientConfig.builder().timeoutMillis(15_000).build())
+                .build()) {
             for (long step = 2; !isOver; ) {
                 try {
                     client.set(KEYS.get((int) (step % 2)), Long.toString(step / 2));
@@ -154,6 +162,7 @@ final class LocalShardedArchiveIT {
         return set.port() + (shard + 1) * LocalOptions.SHARD_OFFSET;
     }
 
+    /// New JVMs on a busy machine answer slowly, and the operator's deadlines grow with the detection timeout.
     private static String spec(int shards) {
         return """
             apiVersion: redisreplicaset.io/v1alpha1
@@ -165,7 +174,7 @@ final class LocalShardedArchiveIT {
                 replicas: %d
                 durability: Quorum
                 terminationGracePeriodSeconds: 1
-                failover: {detectionTimeoutMillis: 5000}
+                failover: {detectionTimeoutMillis: 30000, isolationTimeoutMillis: 200}
             """.formatted(shards, NODES);
     }
 }

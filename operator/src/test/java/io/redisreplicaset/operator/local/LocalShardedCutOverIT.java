@@ -21,9 +21,11 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A safe cut-over between two sharded sets under `rrs local`.
+@ExtendWith(OneAtATime.class)
 final class LocalShardedCutOverIT {
     /// Counters in the slots 5061 and 12182, one on each shard.
     private static final List<String> KEYS = List.of("bar", "foo");
