@@ -16,7 +16,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -24,8 +23,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
-import redis.clients.jedis.DefaultJedisClientConfig;
-import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.RedisClusterClient;
 import redis.clients.jedis.exceptions.JedisException;
 
@@ -129,11 +126,7 @@ final class LocalShardedArchiveIT {
 
     /// Sets both keys to 1, 2 and so on. Repeating a write does no harm.
     private void count() {
-        try (RedisClusterClient client = RedisClusterClient.builder()
-                .nodes(Set.of(new HostAndPort(LocalSet.HOST, set.port())))
-                .clientConfig(
-                        DefaultJedisClientConfig.builder().timeoutMillis(15_000).build())
-                .build()) {
+        try (RedisClusterClient client = set.clusterClient()) {
             for (long step = 2; !isOver; ) {
                 try {
                     client.set(KEYS.get((int) (step % 2)), Long.toString(step / 2));

@@ -7,14 +7,10 @@ import io.redisreplicaset.operator.FreePorts;
 import io.redisreplicaset.operator.UnixSignal;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import redis.clients.jedis.DefaultJedisClientConfig;
-import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.RedisClusterClient;
 import redis.clients.jedis.exceptions.JedisDataException;
 
@@ -45,7 +41,7 @@ final class LocalShardingIT {
             scaleUnderWrites(second, 1, acknowledged);
             assertThat(second.dataDirectory().resolve("cache-s1")).doesNotExist();
             assertThat(second.nodePids()).hasSize(1);
-            try (RedisClusterClient client = connect(second)) {
+            try (RedisClusterClient client = second.clusterClient()) {
                 acknowledged.forEach(
                         (key, value) -> assertThat(client.get(key)).as(key).isEqualTo(value));
             }
@@ -56,7 +52,7 @@ final class LocalShardingIT {
 
     private static void scaleUnderWrites(RunningSet set, int shards, Map<String, String> acknowledged)
             throws IOException {
-        try (RedisClusterClient client = connect(set)) {
+        try (RedisClusterClient client = set.clusterClient()) {
             write(client, KEYS, acknowledged);
             set.skipOutput();
             set.save(spec(shards));
@@ -82,15 +78,6 @@ final class LocalShardingIT {
                 assertThat(refused).hasMessageStartingWith("TRYAGAIN");
             }
         }
-    }
-
-    private static RedisClusterClient connect(RunningSet set) {
-        return RedisClusterClient.builder()
-                .nodes(Set.of(new HostAndPort(LocalSet.HOST, set.port())))
-                .clientConfig(
-                        DefaultJedisClientConfig.builder().timeoutMillis(15_000).build())
-                .maxTotalRetriesDuration(Duration.ofSeconds(20))
-                .build();
     }
 
     private static String spec(int shards) {

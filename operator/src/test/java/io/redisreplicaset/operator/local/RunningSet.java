@@ -26,10 +26,14 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.awaitility.core.ConditionTimeoutException;
+import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.RedisClusterClient;
 
 /// Runs `rrs local` as a user would: in a separate process, with one child process per data node.
 final class RunningSet {
@@ -189,6 +193,15 @@ final class RunningSet {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    RedisClusterClient clusterClient() {
+        return RedisClusterClient.builder()
+                .nodes(Set.of(new HostAndPort(LocalSet.HOST, port)))
+                .clientConfig(
+                        DefaultJedisClientConfig.builder().timeoutMillis(15_000).build())
+                .maxTotalRetriesDuration(Duration.ofSeconds(20))
+                .build();
     }
 
     String master() {
