@@ -19,7 +19,7 @@ public final class RealRedisCluster implements AutoCloseable {
     public static final String FIRST_SLOTS = "0-9999,16383";
     public static final String SECOND_SLOTS = "10000-16382";
 
-    /// What [#second] announces besides its address.
+    /// What [#second] announces besides its address, if it has a certificate.
     public static final String SECOND_HOSTNAME = "localhost";
 
     private static final int NODES = 3;
@@ -40,7 +40,9 @@ public final class RealRedisCluster implements AutoCloseable {
             nodes.add(startNode(Files.createDirectories(directory.resolve("redis-" + index)), tlsFiles.get(index)));
             nodes.getLast().ask("CLUSTER", "SET-CONFIG-EPOCH", String.valueOf(index + 1));
         }
-        second().ask("CONFIG", "SET", "cluster-announce-hostname", SECOND_HOSTNAME);
+        if (!tlsFiles.get(1).isEmpty()) {
+            second().ask("CONFIG", "SET", "cluster-announce-hostname", SECOND_HOSTNAME);
+        }
         first().ask("CLUSTER", "ADDSLOTSRANGE", "0", "9999", "16383", "16383");
         second().ask("CLUSTER", "ADDSLOTSRANGE", "10000", "16382");
         for (int index = 0; index < NODES; index++) {

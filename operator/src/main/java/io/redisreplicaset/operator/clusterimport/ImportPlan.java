@@ -36,7 +36,7 @@ public record ImportPlan(
     /// The data name in each order to replace a shard's data, for [ImportView#sentApprovals].
     public Map<Integer, String> approvals() {
         return orders.entrySet().stream()
-                .filter(order -> order.getValue().getFirst().equals(ImportPlanner.REPLACE))
+                .filter(order -> order.getValue().getFirst().equals(ShardApprovals.REPLACE))
                 .collect(Collectors.toMap(
                         Map.Entry::getKey, order -> order.getValue().getLast()));
     }

@@ -10,11 +10,9 @@ import io.redisreplicaset.operator.source.SourceOrigin;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.SourceOutlook;
 import io.redisreplicaset.operator.topology.model.SourceReport;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -22,8 +20,6 @@ import java.util.stream.Collectors;
 /// Decides the next step of an import. Its state is in `status.source`, so the operator may restart at any point.
 /// A restart forgets only [ImportView#sentApprovals], and the user may then have to approve again.
 public final class ImportPlanner {
-    static final String REPLACE = "REPLACE";
-
     private static final List<String> CANCEL = List.of("CUTOVER", "cancel");
 
     private final ImportView view;
@@ -60,7 +56,10 @@ public final class ImportPlanner {
                     .assigning();
         }
         ImportPlan plan = view.desired().cutover().map(this::requested).orElseGet(this::following);
-        return view.desired().replaceData().map(name -> replace(plan, name)).orElse(plan);
+        return view.desired()
+                .replaceData()
+                .map(new ShardApprovals(view, source, plan)::approve)
+                .orElse(plan);
     }
 
     private boolean hasFinished(ImportShard shard) {
@@ -82,72 +81,6 @@ public final class ImportPlanner {
                                 + SourceOrigin.leftBehind(view.origin()) + view.warning()));
         return report(progress, "")
                 .ordering(orders(shard -> shard.report().cutover() != SourceReport.Cutover.NONE, _ -> CANCEL));
-    }
-
-    private ImportPlan replace(ImportPlan plan, String name) {
-        if (plan.status().cutover().startsWith(DesiredSource.FORCE)) {
-            return refuseApproval(plan, "a forced cut-over keeps the data that the shards have");
-        }
-        Optional<String> current = view.dataName();
-        if (current.isEmpty()) {
-            return plan;
-        }
-        if (!view.sentApprovals().isEmpty()) {
-            return replaceShards(plan, this::needsApprovalAgain);
-        }
-        if (!current.get().equals(name)) {
-            return refuseApproval(plan, "expected " + current.get() + " (status.source.dataName), got '" + name + "'");
-        }
-        return replaceShards(plan, (_, shard) -> mayNeedApproval(shard));
-    }
-
-    /// Whether a shard shows no effect of the order that was sent to it.
-    private boolean needsApprovalAgain(int index, ImportShard shard) {
-        return mayNeedApproval(shard)
-                && shard.report().stage() != SourceReport.Stage.AWAITING
-                && shard.report().dataName().equals(view.sentApprovals().get(index));
-    }
-
-    private boolean mayNeedApproval(ImportShard shard) {
-        return shard.isCutOver() ? stored.cutover().isEmpty() : shard.isStuck();
-    }
-
-    /// The annotation stays until no shard needs the order, so a lost one is repeated and the status shows the effect.
-    /// A source that is not ready causes a refusal, because its repair may make further shards diverge.
-    private ImportPlan replaceShards(ImportPlan plan, BiPredicate<Integer, ImportShard> needsOrder) {
-        Map<Integer, List<String>> orders = new HashMap<>();
-        for (Map.Entry<Integer, ImportShard> shard : view.followers().entrySet()) {
-            int index = shard.getKey();
-            SourceReport report = shard.getValue().report();
-            if (needsOrder.test(index, shard.getValue())) {
-                if (!hasCurrentSource(index, report)) {
-                    return refuseApproval(
-                            plan,
-                            view.shardNames().apply(index)
-                                    + " is not linked to a reachable master of spec.source. Repair the source or"
-                                    + " wait for the link, and approve again");
-                }
-                orders.put(index, List.of(REPLACE, report.dataName()));
-            }
-        }
-        return orders.isEmpty()
-                ? plan.withdrawing(DesiredSource.REPLACE_DATA, Optional.empty())
-                : plan.ordering(orders);
-    }
-
-    /// With earlier settings, a shard would use the approval to copy the previous source.
-    private boolean hasCurrentSource(int index, SourceReport report) {
-        ClusterSourceStatus.Master master = stored.masters().get(index);
-        return master.equals(source.masters().get(index))
-                && view.survey().stream()
-                        .flatMap(survey -> survey.nodes().stream())
-                        .anyMatch(node -> node.id().equals(master.id()))
-                && (report.token().isEmpty() || report.token().equals(tokenOf(index)));
-    }
-
-    private static ImportPlan refuseApproval(ImportPlan plan, String why) {
-        return plan.withdrawing(
-                DesiredSource.REPLACE_DATA, Optional.of(Action.emit(Reason.SOURCE_REFUSED, "replace-data: " + why)));
     }
 
     private String tokenOf(int index) {

@@ -4,15 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.ClusterSourceStatus;
 import io.redisreplicaset.operator.api.ClusterSourceStatus.Master;
-import io.redisreplicaset.operator.api.OriginStatus;
-import io.redisreplicaset.operator.api.SourceSpec;
 import io.redisreplicaset.operator.api.SourceState;
-import io.redisreplicaset.operator.api.SpecYaml;
 import io.redisreplicaset.operator.clusterimport.SourceSurvey.Kind;
 import io.redisreplicaset.operator.sharding.SlotLayout;
 import io.redisreplicaset.operator.sharding.SlotRanges;
 import io.redisreplicaset.operator.source.DesiredSource;
-import io.redisreplicaset.operator.source.SourceAccess;
 import io.redisreplicaset.operator.source.SourceSpecs;
 import io.redisreplicaset.operator.topology.model.SourceOutlook;
 import io.redisreplicaset.operator.topology.model.SourceOutlook.Closure;
@@ -21,76 +17,16 @@ import io.redisreplicaset.operator.topology.model.SourceReport;
 import io.redisreplicaset.operator.topology.model.SourceReport.Cutover;
 import io.redisreplicaset.operator.topology.model.SourceReport.Link;
 import io.redisreplicaset.operator.topology.model.SourceReport.Stage;
-import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// Each test starts with two shards that follow the masters `a` and `b`. The node `c` is a replica.
-final class ImportPlannerTest {
-    private static final String LOW = "0-99,200-8000";
-    private static final String HIGH = "100-199,8001-16383";
-    private static final SourceNode A = node("a", LOW, 1);
-    private static final SourceNode B = node("b", HIGH, 2);
-    private static final SlotRanges NO_SLOTS = SlotRanges.parse("-");
+final class ImportPlannerTest extends ImportPlannerFixture {
     private static final List<String> SAFE = List.of("CUTOVER", "safe");
     private static final ImportShard WITHOUT_IMPORT = new ImportShard(SourceReport.NONE, false, NO_SLOTS, false);
-
-    private final Map<String, String> annotations = new HashMap<>();
-    private final Map<Integer, ImportShard> shards = new HashMap<>(Map.of(0, following("a"), 1, following("b")));
-    private final Map<Integer, String> sentApprovals = new HashMap<>();
-    private @Nullable SourceSpec spec = SpecYaml.shardedSet("orders", "{shards: 2, source: {host: c}}")
-            .getSpec()
-            .source();
-    private List<SourceNode> nodes = List.of(B, node("c", "-", 1), A);
-    private List<String> failures = List.of();
-    private int unsavedNodes;
-    private boolean isNamedNodeUp = true;
-    private Optional<OriginStatus> origin = Optional.empty();
-    private ClusterSourceStatus stored = ClusterSourceStatus.EMPTY;
-    private ImportView.Slots slots = ImportView.Slots.UNASSIGNED;
-
-    private static SourceNode node(String name, String slots, long epoch) {
-        return new SourceNode(name, SourceRoute.to(name, 6379), "", true, epoch, SlotRanges.parse(slots), false);
-    }
-
-    private static ImportShard following(String master) {
-        return shard(master, Link.UP, 0, Cutover.NONE);
-    }
-
-    private static ImportShard following(String master, String dataName) {
-        return shard(master, Link.UP, 0, Cutover.NONE, dataName);
-    }
-
-    private static ImportShard shard(String master, Link link, long lag, Cutover cutover) {
-        return shard(master, link, lag, cutover, "of-" + master);
-    }
-
-    private static ImportShard shard(String master, Link link, long lag, Cutover cutover, String dataName) {
-        String kind = cutover == Cutover.NONE ? "" : "safe";
-        var report = new SourceReport(
-                Stage.FOLLOWING,
-                true,
-                master,
-                link,
-                "",
-                lag,
-                cutover,
-                kind,
-                "",
-                dataName,
-                false,
-                SourceRecord.NONE,
-                SourceOutlook.NONE);
-        return new ImportShard(report, false, NO_SLOTS, false);
-    }
 
     private static ImportShard cutOver(boolean isSettled) {
         var report = new SourceReport(
@@ -110,40 +46,6 @@ final class ImportPlannerTest {
         return new ImportShard(report, false, NO_SLOTS, false);
     }
 
-    /// Plans after a survey of that kind, and stores the status.
-    private ImportPlan after(Kind kind) {
-        return step(Optional.of(new SourceSurvey(kind, nodes, failures, unsavedNodes, isNamedNodeUp)));
-    }
-
-    private ImportPlan step(Optional<SourceSurvey> survey) {
-        ImportPlan plan = ImportPlanner.plan(new ImportView(
-                DesiredSource.of(spec, annotations, _ -> new SourceAccess.Known("", "")),
-                stored,
-                origin,
-                survey,
-                shards,
-                Stream.of(0, 1).filter(index -> !shards.containsKey(index)).toList(),
-                slots,
-                Map.copyOf(sentApprovals),
-                Master::host,
-                index -> "orders-s" + index,
-                Instant.EPOCH));
-        origin = plan.origin().or(() -> origin);
-        stored = plan.status();
-        sentApprovals.putAll(plan.approvals());
-        return plan;
-    }
-
-    private void request(String how) {
-        annotations.put(DesiredSource.CUTOVER, how);
-    }
-
-    private void beginSafely() {
-        request("safe");
-        assertThat(after(Kind.READ).survey()).contains(Kind.CHECK);
-        assertThat(after(Kind.CHECK).survey()).contains(Kind.CLOSE);
-    }
-
     private void assertNoCutoverBegins(SourceState state, String message) {
         request("safe");
         ImportPlan plan = after(Kind.CHECK);
@@ -152,16 +54,6 @@ final class ImportPlannerTest {
         assertThat(plan.survey()).contains(Kind.READ);
         assertThat(plan.mayAssign()).isFalse();
         assertThat(stored.cutover()).isEmpty();
-    }
-
-    private static String refusal(ImportPlan plan) {
-        return plan.withdrawal().orElseThrow().event().orElseThrow().message();
-    }
-
-    @BeforeEach
-    void discover() {
-        assertThat(after(Kind.READ).state()).isEqualTo(SourceState.CONNECTING);
-        assertThat(after(Kind.READ).state()).isEqualTo(SourceState.FOLLOWING);
     }
 
     @Test
@@ -275,84 +167,6 @@ final class ImportPlannerTest {
         assertThat(refusal(after(Kind.READ))).contains("got 'guessed'");
         annotations.put(DesiredSource.REPLACE_DATA, String.valueOf(stored.dataName()));
         assertThat(after(Kind.READ).orders()).isEqualTo(Map.of(0, List.of("REPLACE", "done")));
-    }
-
-    private void approveAfterDivergence() {
-        shards.put(0, shard("a", Link.DIVERGED, 0, Cutover.NONE));
-        shards.put(1, shard("b", Link.DIVERGED, 0, Cutover.NONE));
-        assertThat(after(Kind.READ).state()).isEqualTo(SourceState.DIVERGED);
-        annotations.put(DesiredSource.REPLACE_DATA, String.valueOf(stored.dataName()));
-    }
-
-    @Test
-    void an_approval_stays_and_is_repeated_until_every_shard_has_used_it() {
-        approveAfterDivergence();
-        ImportPlan first = after(Kind.READ);
-        assertThat(first.orders()).containsOnlyKeys(0, 1);
-        assertThat(first.withdrawal()).isEmpty();
-
-        shards.put(0, following("a", "synced-a"));
-        ImportPlan second = after(Kind.READ);
-        assertThat(second.orders()).isEqualTo(Map.of(1, List.of("REPLACE", "of-b")));
-        assertThat(second.withdrawal()).isEmpty();
-
-        shards.put(1, following("b", "synced-b"));
-        assertThat(after(Kind.READ).withdrawal().orElseThrow().event()).isEmpty();
-    }
-
-    @Test
-    void an_approval_that_comes_with_another_source_is_not_used_on_the_previous_one() {
-        approveAfterDivergence();
-        assertApprovalRefused(step(Optional.empty()));
-
-        nodes = List.of();
-        assertApprovalRefused(after(Kind.READ));
-
-        nodes = List.of(node("other", LOW, 1), B);
-        assertApprovalRefused(after(Kind.READ));
-        assertApprovalRefused(after(Kind.READ));
-
-        shards.put(0, shard("other", Link.DIVERGED, 0, Cutover.NONE, "of-a"));
-        assertThat(after(Kind.READ).orders()).containsOnlyKeys(0, 1);
-    }
-
-    private static void assertApprovalRefused(ImportPlan plan) {
-        assertThat(plan.orders()).isEmpty();
-        assertThat(refusal(plan)).contains("orders-s0 is not linked to a reachable master of spec.source");
-    }
-
-    @Test
-    void an_approval_that_comes_with_a_forced_cutover_is_refused() {
-        approveAfterDivergence();
-        request("force:" + stored.dataName());
-
-        ImportPlan plan = after(Kind.READ);
-        assertThat(plan.approvals()).isEmpty();
-        assertThat(refusal(plan)).contains("a forced cut-over keeps the data");
-    }
-
-    @Test
-    void a_lost_approval_is_repeated_while_a_safe_cutover_waits_for_it() {
-        beginSafely();
-        shards.put(0, shard("a", Link.DIVERGED, 0, Cutover.NONE));
-        assertThat(after(Kind.CLOSE).message()).contains("replace-data=", "every shard that");
-        annotations.put(DesiredSource.REPLACE_DATA, String.valueOf(stored.dataName()));
-        assertThat(after(Kind.CLOSE).approvals()).containsOnlyKeys(0);
-
-        assertThat(after(Kind.CLOSE).approvals()).containsOnlyKeys(0);
-    }
-
-    @Test
-    void a_lost_approval_is_not_repeated_after_a_forced_cutover() {
-        approveAfterDivergence();
-        assertThat(after(Kind.READ).approvals()).containsOnlyKeys(0, 1);
-
-        request("force:" + stored.dataName());
-        for (int round = 0; round < 2; round++) {
-            ImportPlan plan = after(Kind.READ);
-            assertThat(plan.approvals()).isEmpty();
-            assertThat(plan.withdrawal().orElseThrow().annotation()).isEqualTo(DesiredSource.REPLACE_DATA);
-        }
     }
 
     @Test
