@@ -5,17 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
-import io.redisreplicaset.operator.ApiServer;
 import io.redisreplicaset.operator.CommittedFile;
-import io.redisreplicaset.operator.api.ArchiveStatus;
-import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
 import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
-import io.redisreplicaset.operator.api.RedisShardedSet;
-import io.redisreplicaset.operator.api.SetStatus;
 import io.redisreplicaset.operator.api.SourceState;
-import io.redisreplicaset.operator.app.Kubectl.Result;
 import io.redisreplicaset.operator.desired.Labels;
 import io.redisreplicaset.operator.tls.Credentials;
 import java.io.BufferedReader;
@@ -23,78 +17,22 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 
-/// `kubectl rrs restore` with a real API server, real data nodes and a real archiver.
-final class RestoreCommandIT {
+/// `kubectl rrs restore` on a replica set.
+final class RestoreCommandIT extends RestoreCommandFixture {
     private static final String PLUGIN =
             new CommittedFile("operator/target/dist/bin/kubectl-rrs").path().toString();
-    private static final String STORE = "store: {claimName: backups}";
-    private static final String ARCHIVE = "backup: {archive: {intervalSeconds: 1}, " + STORE + "}";
-    private static final String PATIENT =
-            "terminationGracePeriodSeconds: 3, failover: {detectionTimeoutMillis: 30000, isolationTimeoutMillis: 200}";
-
-    /// Every type, both kinds of TTL, a binary key, a value of several batches, and more keys than one scan returns.
-    private static final String FILL = """
-            local tag = '{' .. KEYS[1] .. '}'
-            for i = 1, 1500 do redis.call('set', tag .. i, i) end
-            redis.call('set', tag .. 'ttl', 'x', 'pxat', 4102444800123)
-            redis.call('set', tag .. '\\255\\0\\r\\n', '\\254\\0')
-            redis.call('setrange', tag .. 'large', 5000000, 'end')
-            redis.call('hset', tag .. 'hash', 'a', 1, 'b', 2)
-            redis.call('hpexpireat', tag .. 'hash', 4102444800456, 'fields', 1, 'a')
-            redis.call('rpush', tag .. 'list', 1, 2)
-            redis.call('sadd', tag .. 'set', 'a')
-            redis.call('zadd', tag .. 'zset', 1.5, 'a')
-            redis.call('xadd', tag .. 'stream', '1-1', 'a', 1)
-            redis.call('select', 3)
-            return redis.call('set', tag .. 'elsewhere', 3)""";
-
-    @RegisterExtension
-    static final ApiServer SERVER = new ApiServer();
-
-    @TempDir
-    private Path directory;
-
-    private OperatedNamespace here;
-    private FakeClusterServices services;
-    private Kubectl kubectl;
-    private OperatedSet cache;
-
-    @BeforeEach
-    void openNamespace() throws IOException {
-        String namespace = "restore-" + Integer.toHexString(directory.hashCode());
-        CommittedCrd.applySharded(SERVER.client());
-        here = OperatedNamespace.open(SERVER.client(), namespace, directory);
-        services = new FakeClusterServices(here, directory);
-        kubectl = Kubectl.of(SERVER.client().getConfiguration(), namespace, directory);
-        cache = here.set();
-    }
-
-    @AfterEach
-    void closeNamespace() throws IOException {
-        services.close();
-        here.close();
-    }
 
     @Test
     void a_backup_is_restored_as_keys_and_in_place_and_the_way_back_works() throws IOException {
@@ -470,75 +408,6 @@ final class RestoreCommandIT {
         assertCleanedUp();
     }
 
-    @Test
-    @Tag("long")
-    void a_sharded_set_is_restored_as_keys_in_place_and_after_a_resharding() throws Exception {
-        OperatedShardedSet sharded = new OperatedShardedSet(here, "cache");
-        sharded.create("{shards: 2, spreadMasters: false, " + ARCHIVE + ", template: {replicas: 1, " + PATIENT + "}}");
-        sharded.awaitRunning(2);
-        awaitArchiving(sharded::status);
-        for (String tag : List.of("bar", "foo")) {
-            assertThat(sharded.call("EVAL", FILL, "1", tag)).isEqualTo("OK");
-        }
-        List<String> digests = digests(sharded);
-        assertThat(kubectl.run("backup", "cache", "--name=good").code()).isZero();
-        Instant filled = Instant.now();
-        await().atMost(OperatedSet.TIMEOUT)
-                .until(() -> archive(sharded.status()).end().orElseThrow().isAfter(filled));
-        sharded.callShard("cache-s0", "FLUSHALL");
-        sharded.callShard("cache-s1", "FLUSHALL");
-
-        assertThat(succeed("--before-flush", "--keys=*")).contains("Restored 3018 keys");
-        assertThat(digests(sharded)).isEqualTo(digests);
-
-        sharded.call("SET", "later", "write");
-        sharded.call("SET", "{foo}1", "changed");
-        sharded.call("FUNCTION", "LOAD", "#!lua name=later\nredis.register_function('f', function() return 1 end)");
-        List<String> before = digests(sharded);
-        sharded.merge("spec: {template: {auth: {defaultUser: {rules: '~* +@all -restore'}}}}");
-        awaitRestoreReply(sharded, "-NOPERM");
-        assertThat(fail("--backup=good", "--in-place", "--yes", "--no-backup")).contains("NOPERM");
-        assertThat(digests(sharded)).as("nothing is deleted first").isEqualTo(before);
-        sharded.merge("spec: {template: {auth: null}}");
-        awaitRestoreReply(sharded, "-MOVED|-ERR");
-
-        sharded.callShard("cache-s1", "CONFIG", "SET", "maxmemory", "1");
-        assertThat(fail("--backup=good", "--in-place", "--yes", "--no-backup"))
-                .contains("in cache-s1, whose maxmemory is 1")
-                .doesNotContain("a mix of");
-        assertThat(digests(sharded)).as("nothing is deleted first").isEqualTo(before);
-        String halfway = fail("--backup=good", "--in-place", "--yes", "--allow-evictions");
-        assertThat(halfway).contains("OOM", "may have a mix of old and restored keys");
-        sharded.callShard("cache-s1", "CONFIG", "SET", "maxmemory", "0");
-        String printed = succeed("--backup=good", "--in-place", "--yes");
-        assertThat(wayBack(printed)).isEqualTo(wayBack(halfway));
-        assertThat(digests(sharded)).isEqualTo(digests);
-        assertThat(sharded.call("FCALL", "f", "0")).contains("not found");
-        succeed(wayBack(printed));
-        assertThat(digests(sharded)).isEqualTo(before);
-        assertThat(sharded.call("FCALL", "f", "0")).isEqualTo("1");
-
-        sharded.merge("spec: {shards: 1, backup: {archive: null}}");
-        sharded.awaitRunning(1);
-        assertThat(succeed("--backup=good", "--keys={foo}1", "--replace")).contains("Restored 1 key");
-        assertThat(sharded.call("GET", "{foo}1")).isEqualTo("1");
-        assertThat(sharded.all(RedisShardedSet.class).list().getItems()).hasSize(1);
-        assertThat(here.eventMessages("RequestRefused")).isEmpty();
-        assertThat(succeed("--backup=good")).contains("cache-restored is ready", "with 3018 keys");
-    }
-
-    private static void awaitRestoreReply(OperatedShardedSet set, String pattern) {
-        for (String shard : List.of("cache-s0", "cache-s1")) {
-            await().atMost(OperatedShardedSet.TIMEOUT)
-                    .untilAsserted(() -> assertThat(set.callShard(shard, "RESTORE", "absent", "0", "invalid"))
-                            .containsPattern(pattern));
-        }
-    }
-
-    private static List<String> digests(OperatedShardedSet set) throws Exception {
-        return List.of(set.callShard("cache-s0", "DEBUG", "DIGEST"), set.callShard("cache-s1", "DEBUG", "DIGEST"));
-    }
-
     /// Returns the digest of the data in the backup `good`.
     private String startWithBackup(String fields) throws IOException {
         cache.create("{" + fields + ", backup: {" + STORE + "}, " + PATIENT + "}");
@@ -546,17 +415,6 @@ final class RestoreCommandIT {
         assertThat(call("EVAL", FILL, "1", "a")).isEqualTo("OK");
         assertThat(kubectl.run("backup", "cache", "--name=good").code()).isZero();
         return call("DEBUG", "DIGEST");
-    }
-
-    private static ArchiveStatus archive(SetStatus status) {
-        return Objects.requireNonNull(status.archive());
-    }
-
-    private static void awaitArchiving(Supplier<SetStatus> status) {
-        await().atMost(OperatedSet.TIMEOUT)
-                .untilAsserted(() -> assertThat(status.get().holds(ConditionType.ARCHIVING))
-                        .as("%s", status.get().conditions())
-                        .isTrue());
     }
 
     private void assertCleanedUp() throws IOException {
@@ -567,14 +425,6 @@ final class RestoreCommandIT {
         assertThat(call("DEL", "absent")).as("the set accepts writes").isEqualTo("0");
     }
 
-    /// Returns the options of the command that a run has printed as its way back.
-    private static String[] wayBack(String printed) {
-        Matcher command = Pattern.compile("To go back: .* rrs\\w*/cache (--in-place --backup [-\\w]+)")
-                .matcher(printed);
-        assertThat(command.find()).as("%s", printed).isTrue();
-        return (command.group(1) + " --yes").split(" ", -1);
-    }
-
     private List<String> sets() {
         return cache.client().resources(RedisReplicaSet.class).inNamespace(cache.namespace()).list().getItems().stream()
                 .map(set -> set.getMetadata().getName())
@@ -583,24 +433,5 @@ final class RestoreCommandIT {
 
     private String call(String... words) throws IOException {
         return here.call(cache.master(), words);
-    }
-
-    private String succeed(String... options) {
-        return restore(0, options);
-    }
-
-    private String fail(String... options) {
-        return restore(1, options);
-    }
-
-    private String restore(int code, String... options) {
-        List<String> words = new ArrayList<>(List.of(options));
-        words.addFirst("cache");
-        if (words.stream().noneMatch(word -> word.startsWith("--timeout"))) {
-            words.add("--timeout=90");
-        }
-        Result result = kubectl.run("restore", words.toArray(String[]::new));
-        assertThat(result.code()).as("%s", result.printed()).isEqualTo(code);
-        return result.printed();
     }
 }
