@@ -17,8 +17,7 @@ from guest.protocol import CALL_FILE, CUT_POWER, DISKS, RESULT_FILE, Failure
 
 from . import initramfs
 from .installation import KERNEL, build_xstate_library, require
-
-PROCESSOR_FIELD = 36  # field 39 of /proc/PID/stat, counted from the one after the name
+from .processes import describe_session, pin_to_current_cpu
 
 
 class Machine:
@@ -81,10 +80,10 @@ class Machine:
             start_new_session=True,
         ) as kernel:
             assert kernel.stdout
-            watchdog = threading.Timer(self.max_boot_seconds, _kill_group, [kernel.pid])
+            watchdog = threading.Timer(self.max_boot_seconds, _end_hang, [kernel.pid])
             watchdog.start()
             try:
-                _pin_to_current_cpu(kernel.pid)
+                pin_to_current_cpu(kernel.pid)
                 for line in kernel.stdout:
                     if CUT_POWER in line:
                         return
@@ -96,10 +95,11 @@ class Machine:
                 kernel.stdout.read()  # ends when no process of the guest is left to write to a disk
 
 
-def _pin_to_current_cpu(pid: int) -> None:
-    """Each system call and page fault of the guest switches between host processes, which is faster on one CPU."""
-    fields_after_name = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
-    os.sched_setaffinity(pid, {int(fields_after_name[PROCESSOR_FIELD])})
+def _end_hang(leader: int) -> None:
+    try:
+        print(f"The guest's processes on the host:\n{describe_session(leader)}", flush=True)
+    finally:
+        _kill_group(leader)
 
 
 def _kill_group(leader: int) -> None:
