@@ -33,8 +33,8 @@ public record ImportPlan(
         return Objects.requireNonNull(status.state());
     }
 
-    /// The data name in each order to replace a shard's data, for [ImportView#sentApprovals].
-    public Map<Integer, String> approvals() {
+    /// The data name in each order to replace a shard's data, by shard index.
+    Map<Integer, String> approvals() {
         return orders.entrySet().stream()
                 .filter(order -> order.getValue().getFirst().equals(ShardApprovals.REPLACE))
                 .collect(Collectors.toMap(

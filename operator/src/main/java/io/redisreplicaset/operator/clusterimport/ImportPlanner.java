@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// Decides the next step of an import. Its state is in `status.source`, so the operator may restart at any point.
-/// A restart forgets only [ImportView#sentApprovals], and the user may then have to approve again.
+/// A restart forgets only [ImportView#approval], and the user may then have to approve again.
 public final class ImportPlanner {
     private static final List<String> CANCEL = List.of("CUTOVER", "cancel");
 

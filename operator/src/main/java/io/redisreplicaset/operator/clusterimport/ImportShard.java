@@ -17,6 +17,10 @@ public record ImportShard(SourceReport report, boolean holdsData, SlotRanges pop
         return report.stage().isReadOnly();
     }
 
+    boolean isConnecting() {
+        return isImporting() && (report.link() == SourceReport.Link.NONE || report.link() == SourceReport.Link.DOWN);
+    }
+
     /// Whether the shard may need the user's approval to drop its data before it can follow again.
     boolean isStuck() {
         return holdsData

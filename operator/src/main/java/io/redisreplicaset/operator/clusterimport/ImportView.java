@@ -24,7 +24,6 @@ import java.util.stream.Stream;
 /// @param survey the latest survey made with the current `spec.source`
 /// @param shards the shards whose masters have reported, by index
 /// @param silent the shards that should run and have not reported
-/// @param sentApprovals the data name in each shard's REPLACE for the present value of `replace-data`, by index
 /// @param tokens returns the token that a shard reports once it is linked to that master
 /// @param shardNames gives the name of a shard's replica set, for messages
 public record ImportView(
@@ -35,7 +34,7 @@ public record ImportView(
         Map<Integer, ImportShard> shards,
         List<Integer> silent,
         Slots slots,
-        Map<Integer, String> sentApprovals,
+        ApprovalProgress approval,
         Function<ClusterSourceStatus.Master, String> tokens,
         IntFunction<String> shardNames,
         Instant now) {

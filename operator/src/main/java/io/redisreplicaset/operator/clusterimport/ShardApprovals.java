@@ -2,17 +2,16 @@ package io.redisreplicaset.operator.clusterimport;
 
 import io.redisreplicaset.operator.api.ClusterSourceStatus.Master;
 import io.redisreplicaset.operator.api.Reason;
-import io.redisreplicaset.operator.clusterimport.SourceSurvey.Kind;
 import io.redisreplicaset.operator.source.DesiredSource;
-import io.redisreplicaset.operator.source.SourceAccess;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.SourceReport;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Turns `replace-data` on a sharded set into an order for each shard that needs it. The annotation stays until no
 /// shard does, so a lost order is repeated and the status shows the effect.
@@ -20,6 +19,10 @@ import java.util.stream.Stream;
 /// @param plan the next step without the annotation
 record ShardApprovals(ImportView view, SourceMasters source, ImportPlan plan) {
     static final String REPLACE = "REPLACE";
+
+    /// How long a request waits for a survey that reaches a restarted master, or for a report that shows an order's
+    /// effect. It is short, because a repair of the source may make further shards diverge.
+    static final Duration MAX_WAIT = Duration.ofSeconds(10);
 
     ImportPlan approve(String name) {
         if (plan.status().cutover().startsWith(DesiredSource.FORCE)) {
@@ -29,7 +32,7 @@ record ShardApprovals(ImportView view, SourceMasters source, ImportPlan plan) {
         if (current.isEmpty()) {
             return plan;
         }
-        if (!view.sentApprovals().isEmpty()) {
+        if (!view.approval().sent().isEmpty()) {
             return repeat();
         }
         return current.get().equals(name)
@@ -37,44 +40,31 @@ record ShardApprovals(ImportView view, SourceMasters source, ImportPlan plan) {
                 : refuse("expected " + current.get() + " (status.source.dataName), got '" + name + "'");
     }
 
-    /// A source that is not ready causes a refusal, because its repair may make further shards diverge.
     private ImportPlan begin() {
         List<Integer> needy = shards(this::mayNeedApproval);
         if (needy.isEmpty()) {
             return done();
         }
-        Optional<Integer> unready =
-                needy.stream().filter(index -> !isReady(index)).findFirst();
-        if (unready.isEmpty()) {
-            return order(needy.stream());
-        }
-        if (needy.stream().allMatch(this::isLinked) && maySurveyBeOutdated()) {
-            return plan.surveying(Kind.REREAD);
-        }
-        return refuse(view.shardNames().apply(unready.get())
-                + " is not linked to a reachable master of spec.source. Repair the source or wait for the link, and"
-                + " approve again");
+        return first(needy, index -> !isLinked(index))
+                .map(this::refuseFor)
+                .or(() -> first(needy, index -> !isReady(index)).map(this::waitFor))
+                .orElseGet(() -> order(needy));
     }
 
-    /// A shard can find that its master has restarted before the next regular survey does.
-    private boolean maySurveyBeOutdated() {
-        return plan.survey().equals(Optional.of(Kind.READ))
-                && view.survey().stream().allMatch(survey -> survey.kind() == Kind.READ)
-                && view.desired().source().stream().anyMatch(named -> named.access() instanceof SourceAccess.Known);
-    }
-
-    /// Never refuses, because an order may have taken effect that the shard's report does not show yet. Waiting is
-    /// safe, since no further shard gets one.
     private ImportPlan repeat() {
         List<Integer> pending = shards(this::showsNoEffect);
-        return pending.isEmpty() ? done() : order(pending.stream().filter(this::isReady));
+        if (pending.isEmpty()) {
+            return done();
+        }
+        return first(pending, index -> !isReady(index)).map(this::waitFor).orElseGet(() -> order(pending));
     }
 
+    /// A shard that reconnects is not stuck for the moment, but may diverge again.
     private boolean showsNoEffect(int index) {
-        SourceReport report = shard(index).report();
-        return mayNeedApproval(index)
-                && report.stage() != SourceReport.Stage.AWAITING
-                && report.dataName().equals(view.sentApprovals().get(index));
+        ImportShard shard = shard(index);
+        return (mayNeedApproval(index) || shard.isConnecting())
+                && shard.report().stage() != SourceReport.Stage.AWAITING
+                && shard.report().dataName().equals(view.approval().sent().get(index));
     }
 
     private boolean mayNeedApproval(int index) {
@@ -84,7 +74,8 @@ record ShardApprovals(ImportView view, SourceMasters source, ImportPlan plan) {
 
     private boolean isReady(int index) {
         String id = source.masters().get(index).id();
-        return isLinked(index)
+        return mayNeedApproval(index)
+                && isLinked(index)
                 && view.survey().stream()
                         .flatMap(survey -> survey.nodes().stream())
                         .anyMatch(node -> node.id().equals(id));
@@ -106,9 +97,26 @@ record ShardApprovals(ImportView view, SourceMasters source, ImportPlan plan) {
         return Objects.requireNonNull(view.shards().get(index));
     }
 
-    private ImportPlan order(Stream<Integer> indexes) {
-        return plan.ordering(indexes.collect(Collectors.toMap(
-                index -> index, index -> List.of(REPLACE, shard(index).report().dataName()))));
+    private static Optional<Integer> first(List<Integer> indexes, Predicate<Integer> test) {
+        return indexes.stream().filter(test).findFirst();
+    }
+
+    /// Keeps the other shards' orders, which may cancel a cut-over.
+    private ImportPlan order(List<Integer> indexes) {
+        Map<Integer, List<String>> orders = new HashMap<>(plan.orders());
+        indexes.forEach(index ->
+                orders.put(index, List.of(REPLACE, shard(index).report().dataName())));
+        return plan.ordering(orders);
+    }
+
+    private ImportPlan waitFor(int index) {
+        return view.now().isBefore(view.approval().since().plus(MAX_WAIT)) ? plan : refuseFor(index);
+    }
+
+    private ImportPlan refuseFor(int index) {
+        return refuse(view.shardNames().apply(index)
+                + " is not linked to a reachable master of spec.source. Repair the source or wait for the link, and"
+                + " approve again");
     }
 
     private ImportPlan done() {

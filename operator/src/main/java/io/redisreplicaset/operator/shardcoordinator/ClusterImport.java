@@ -6,6 +6,7 @@ import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.SourceSpec;
 import io.redisreplicaset.operator.api.SourceState;
 import io.redisreplicaset.operator.api.SourceStatus;
+import io.redisreplicaset.operator.clusterimport.ApprovalProgress;
 import io.redisreplicaset.operator.clusterimport.ImportPlan;
 import io.redisreplicaset.operator.clusterimport.ImportPlanner;
 import io.redisreplicaset.operator.clusterimport.ImportShard;
@@ -52,10 +53,10 @@ final class ClusterImport implements AutoCloseable {
     private final SourceSecrets secrets;
     private final Map<Integer, Sent> lastSent = new HashMap<>();
 
-    /// The value of `replace-data` to which [#sentApprovals] belong.
+    /// The value of `replace-data` to which [#approvalProgress] belongs.
     private Optional<String> approval = Optional.empty();
 
-    private final Map<Integer, String> sentApprovals = new HashMap<>();
+    private ApprovalProgress approvalProgress = ApprovalProgress.begin(Instant.EPOCH);
 
     /// Whether the shards recognise a closure that names this set, as of the last reconcile in which one reported.
     private boolean namesClosure;
@@ -105,7 +106,7 @@ final class ClusterImport implements AutoCloseable {
         DesiredSource desired = DesiredSource.of(spec, annotations, source -> access(set, source));
         if (!desired.replaceData().equals(approval)) {
             approval = desired.replaceData();
-            sentApprovals.clear();
+            approvalProgress = ApprovalProgress.begin(set.view().now());
         }
         return Optional.of(ImportPlanner.plan(new ImportView(
                 desired,
@@ -117,7 +118,7 @@ final class ClusterImport implements AutoCloseable {
                         .filter(index -> !shards.containsKey(index))
                         .toList(),
                 slots(set),
-                Map.copyOf(sentApprovals),
+                approvalProgress,
                 master -> spec != null
                                 && access(set, spec.at(master), runtime.importerId())
                                         instanceof SourceAccess.Known known
@@ -192,7 +193,7 @@ final class ClusterImport implements AutoCloseable {
         for (RuntimeShard shard : set.shards()) {
             Optional.ofNullable(plan.orders().get(shard.index())).ifPresent(words -> send(shard, words, now));
         }
-        sentApprovals.putAll(plan.approvals());
+        approvalProgress = approvalProgress.after(plan, now);
         if (plan.state() != stored(set.resource()).state()) {
             SourceStatusReport.event(stored(set.resource()).state(), plan.state(), plan.message())
                     .ifPresent(runtime::emit);

@@ -39,14 +39,14 @@ abstract class ImportPlannerFixture {
 
     final Map<String, String> annotations = new HashMap<>();
     final Map<Integer, ImportShard> shards = new HashMap<>(Map.of(0, following("a"), 1, following("b")));
-    private final Map<Integer, String> sentApprovals = new HashMap<>();
+    Instant now = Instant.EPOCH;
+    private ApprovalProgress approval = ApprovalProgress.begin(now);
 
     @Nullable
     SourceSpec spec = SpecYaml.shardedSet("orders", "{shards: 2, source: {host: c}}")
             .getSpec()
             .source();
 
-    SourceAccess access = new SourceAccess.Known("", "");
     List<SourceNode> nodes = List.of(B, node("c", "-", 1), A);
     List<String> failures = List.of();
     int unsavedNodes;
@@ -97,20 +97,20 @@ abstract class ImportPlannerFixture {
 
     ImportPlan step(Optional<SourceSurvey> survey) {
         ImportPlan plan = ImportPlanner.plan(new ImportView(
-                DesiredSource.of(spec, annotations, _ -> access),
+                DesiredSource.of(spec, annotations, _ -> new SourceAccess.Known("", "")),
                 stored,
                 origin,
                 survey,
                 shards,
                 Stream.of(0, 1).filter(index -> !shards.containsKey(index)).toList(),
                 slots,
-                Map.copyOf(sentApprovals),
+                approval,
                 Master::host,
                 index -> "orders-s" + index,
-                Instant.EPOCH));
+                now));
         origin = plan.origin().or(() -> origin);
         stored = plan.status();
-        sentApprovals.putAll(plan.approvals());
+        approval = approval.after(plan, now);
         return plan;
     }
 

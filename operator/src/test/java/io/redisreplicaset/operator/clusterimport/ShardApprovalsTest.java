@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.redisreplicaset.operator.api.SourceState;
 import io.redisreplicaset.operator.clusterimport.SourceSurvey.Kind;
 import io.redisreplicaset.operator.source.DesiredSource;
-import io.redisreplicaset.operator.source.SourceAccess;
 import io.redisreplicaset.operator.topology.model.SourceReport.Cutover;
 import io.redisreplicaset.operator.topology.model.SourceReport.Link;
 import java.util.List;
@@ -43,7 +42,7 @@ final class ShardApprovalsTest extends ImportPlannerFixture {
         assertApprovalWaits(step(Optional.empty()));
 
         nodes = List.of();
-        assertApprovalRefused(after(Kind.REREAD));
+        assertApprovalWaits(after(Kind.READ));
 
         nodes = List.of(node("other", LOW, 1), B);
         assertApprovalRefused(after(Kind.READ));
@@ -57,38 +56,58 @@ final class ShardApprovalsTest extends ImportPlannerFixture {
     void a_survey_from_before_the_restart_of_a_source_master_does_not_refuse_an_approval() {
         approveAfterDivergence();
         nodes = List.of(B);
-        ImportPlan waiting = after(Kind.READ);
-        assertApprovalWaits(waiting);
-        assertThat(waiting.survey()).contains(Kind.REREAD);
+        assertApprovalWaits(after(Kind.READ));
 
         nodes = List.of(A, B);
-        assertThat(after(Kind.REREAD).approvals()).containsOnlyKeys(0, 1);
+        assertThat(after(Kind.READ).approvals()).containsOnlyKeys(0, 1);
     }
 
     @Test
-    void an_approval_is_refused_at_once_if_the_source_cannot_be_surveyed() {
+    void an_approval_is_refused_if_a_source_master_stays_unreachable() {
         approveAfterDivergence();
-        access = new SourceAccess.Lacking("Secret old has no key password");
-        assertApprovalRefused(step(Optional.of(SourceSurvey.failed(Kind.READ, "no password"))));
+        nodes = List.of(B);
+        now = now.plus(ShardApprovals.MAX_WAIT);
 
-        spec = null;
-        assertApprovalRefused(step(Optional.empty()));
+        assertApprovalRefused(after(Kind.READ));
     }
 
     @Test
     void an_approval_that_was_sent_is_neither_refused_nor_repeated_while_the_source_changes() {
         approveAfterDivergence();
+        now = now.plus(ShardApprovals.MAX_WAIT);
         assertThat(after(Kind.READ).approvals()).containsOnlyKeys(0, 1);
         shards.put(1, following("b", "synced-b"));
 
         nodes = List.of(B);
-        assertApprovalWaits(after(Kind.REREAD));
+        assertApprovalWaits(after(Kind.READ));
         nodes = List.of(node("moved", LOW, 1), B);
         assertApprovalWaits(after(Kind.READ));
         assertApprovalWaits(after(Kind.READ));
 
         shards.put(0, following("moved", "synced-a"));
         assertThat(after(Kind.READ).withdrawal().orElseThrow().event()).isEmpty();
+    }
+
+    @Test
+    void a_lost_approval_is_refused_if_its_shard_does_not_reconnect() {
+        approveAfterDivergence();
+        after(Kind.READ);
+        shards.put(0, shard("a", Link.DOWN, 0, Cutover.NONE));
+        assertApprovalWaits(after(Kind.READ));
+
+        now = now.plus(ShardApprovals.MAX_WAIT);
+        assertApprovalRefused(after(Kind.READ));
+    }
+
+    @Test
+    void an_approval_does_not_delay_the_cancellation_of_another_shards_cutover() {
+        List<String> cancel = List.of("CUTOVER", "cancel");
+        approveAfterDivergence();
+        shards.put(1, shard("b", Link.UP, 0, Cutover.FENCING));
+        assertThat(after(Kind.READ).orders()).isEqualTo(Map.of(0, List.of("REPLACE", "of-a"), 1, cancel));
+
+        nodes = List.of(B);
+        assertThat(after(Kind.READ).orders()).isEqualTo(Map.of(1, cancel));
     }
 
     private static void assertApprovalWaits(ImportPlan plan) {

@@ -96,7 +96,7 @@ final class LocalClusterImportIT {
                 set.save(spec("redisreplicaset.io/replace-data: '" + name + "'"));
                 set.awaitPrinted("The shards follow all masters");
                 awaitSecondShardHasKeys(set, false);
-                assertThat(set.printed()).noneMatch(line -> line.contains("SourceRefused"));
+                assertThat(set.printed()).noneMatch(line -> line.contains("replace-data: "));
             }
         } finally {
             set.stop();
