@@ -3,6 +3,8 @@ package io.redisreplicaset.operator.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.redisreplicaset.operator.api.ArchiveStatus;
 import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
@@ -19,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import redis.clients.jedis.Jedis;
 
 /// Carries out [UserOperation]s as the manual describes them, with `kubectl`, the plugin and a Redis client.
@@ -165,17 +168,26 @@ final class UserDriver {
         return "{enabled: true, size: " + sizeMib(set) + "Mi}";
     }
 
-    /// Makes an edit, and waits until it has replaced every pod.
+    /// Makes an edit, and waits until it has replaced every pod. A set of one moves its data through a temporary
+    /// pod, which is the only one for a while.
     private void update(UserSet set, String field) throws IOException, InterruptedException {
-        List<String> pods = set.podUids();
+        List<Pod> before = set.pods();
         patch(set, field);
         UserChecks.eventually(() -> {
-            assertThat(set.podUids()).hasSameSizeAs(pods).doesNotContainAnyElementsOf(pods);
+            List<Pod> after = set.pods();
+            assertThat(metadata(after, ObjectMeta::getName))
+                    .containsExactlyInAnyOrderElementsOf(metadata(before, ObjectMeta::getName));
+            assertThat(metadata(after, ObjectMeta::getUid))
+                    .doesNotContainAnyElementsOf(metadata(before, ObjectMeta::getUid));
             assertThat(ShardRollout.isSettled(set.resource().require())
                             || !model.set(set.name()).takesWrites())
                     .isTrue();
         });
         restartedAt.put(set.name(), Instant.now());
+    }
+
+    private static List<String> metadata(List<Pod> pods, Function<ObjectMeta, String> field) {
+        return pods.stream().map(Pod::getMetadata).map(field).toList();
     }
 
     private void patch(UserSet set, String field) throws IOException, InterruptedException {
